@@ -133,7 +133,7 @@ final class PlantedOutages {
                     _ -> a.incus("cluster", "show", "srv-c").output().contains("status: Offline"));
         }
         var command =
-                drill.poll(answer -> answer.toString().contains("query -X POST"))
+                drill.poll(answer -> answer.toString().contains("query -X"))
                         .at("/members/2/causes/0/command")
                         .asString();
         shell(a, "export INCUS_DIR=$PWD; " + command);

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ReplaceStaleFilesIT {
         Files.delete(share);
 
         var request = "replace m2 --server " + site.socket("m2");
+        registerPoolsIfAsked(site, site.plan(4, request));
         assertThat(site.plan(4, request))
                 .containsAnyOf("The server has no " + share, "backup.yaml of stray");
         Files.move(containers.resolve("stray"), containers.resolveSibling("stray"));
@@ -83,6 +85,16 @@ class ReplaceStaleFilesIT {
         site.client("start cut --project team");
         assertThat(site.client("list --all-projects -f csv -c nsL").lines())
                 .contains("db,RUNNING,m2", "spare,RUNNING,m2", "cut,RUNNING,m2");
+    }
+
+    /// LXD 6.7 and later read no pool that they lack.
+    private static void registerPoolsIfAsked(JoinSite site, String refusal) {
+        Pattern.compile("“lxc (storage create [^”]+)”")
+                .matcher(refusal)
+                .results()
+                .map(command -> command.group(1))
+                .distinct()
+                .forEach(command -> site.clientAt("m2", command));
     }
 
     private static String failsAtFirstStep(JoinSite site) {

@@ -37,12 +37,15 @@ class SlowServerIT {
             assertThat(diagnosis).contains("All 3 members answer");
             assertThat(plan).isNotDone();
             assertThat(limited)
-                    .contains("STRANDED", "instances could not be read").doesNotContain("MEMBER_OFFLINE", "cannot be reached");
+                    .contains("STRANDED", "instances could not be read")
+                    .doesNotContain("MEMBER_OFFLINE", "cannot be reached");
             assertThat(whole.join()).doesNotContain("could not be read");
             assertThat(plan.join()).contains("Still reading the cluster", "web");
 
             slow.admit(request -> !request.startsWith("GET /1.0/instances?"));
-            assertThat(site.plan(4, "evacuate m2" + connect)).contains("instances could not be read").doesNotContain("No instances");
+            assertThat(site.plan(4, "evacuate m2" + connect))
+                    .contains("instances could not be read")
+                    .doesNotContain("No instances");
         }
     }
 

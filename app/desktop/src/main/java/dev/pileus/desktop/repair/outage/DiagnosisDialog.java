@@ -214,7 +214,11 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         form.block(part);
         var found = session.state().map(this::diagnosed);
         lifetime.follow(
-                found.map(now -> now.filter(asked -> asked.has(OutageCauses.UNKNOWN)).isPresent()),
+                found.map(now ->
+                        now.filter(asked ->
+                                        asked.has(OutageCauses.UNKNOWN)
+                                                || asked.has(OutageCauses.START_FAILS))
+                                .isPresent()),
                 unknown -> Widgets.show(lines, unknown));
         lifetime.follow(
                 found.map(now -> now.map(asked -> asked.log(LOG_LINES)).orElse(List.of())),

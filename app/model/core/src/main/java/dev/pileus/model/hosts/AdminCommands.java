@@ -84,6 +84,12 @@ public record AdminCommands(
         return cluster("show");
     }
 
+    /// Returns the command that prints the parts of the Raft log that the daemon has set aside.
+    public String findCorruptLogs() {
+        return "find %s -maxdepth 1 -name 'corrupt-*' 2> /dev/null; true"
+                .formatted(file("database/global"));
+    }
+
     /// Returns the command that archives the database of a stopped member and verifies the archive.
     /// It keeps an existing archive: after a repair has failed halfway, that is the intact one.
     ///

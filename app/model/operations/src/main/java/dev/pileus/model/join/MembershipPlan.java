@@ -93,7 +93,7 @@ public record MembershipPlan(
                 checks.stream()
                         .map(check -> check.topic().title())
                         .filter(title -> !flawed.contains(title))
-.distinct()
+                        .distinct()
                         .toList();
         return titles.isEmpty()
                 ? Optional.empty()

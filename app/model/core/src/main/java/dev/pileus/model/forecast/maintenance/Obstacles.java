@@ -134,7 +134,8 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
             obstacles.add(new Obstacle.Restricted());
         } else if (image.pending().contains(Part.INSTANCES) || image.instances().isEmpty()) {
             // A list that was never read would pass for a cluster without instances.
-            Doubt.about(image, Part.INSTANCES).ifPresent(doubt -> obstacles.add(new Obstacle.Unknown(List.of(doubt))));
+            Doubt.about(image, Part.INSTANCES)
+                    .ifPresent(doubt -> obstacles.add(new Obstacle.Unknown(List.of(doubt))));
         }
         return obstacles;
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Recovers from the loss of quorum: makes the member that was inspected last the only voter, while
-/// the daemons of all [Survivors] are stopped.
+/// the daemons of all [SurvivingMembers] are stopped.
 ///
 /// @param copy the file name of the database backup
 /// @param prober probes the members before the daemons are stopped, and before the recovery
@@ -178,11 +178,11 @@ public record DatabaseRepair(
             boolean startFailed = outcome.states().containsKey(start()) && !progress.isStopped();
             state.addAll(
                     startFailed
-                            ? List.of(Survivors.leftStopped(survivor()))
-                            : Survivors.startAgain(List.of(survivor())));
+                            ? List.of(SurvivingMembers.leftStopped(survivor()))
+                            : SurvivingMembers.startAgain(List.of(survivor())));
         }
         if (!RepairProgress.isDone(outcome, startOthers())) {
-            state.addAll(Survivors.startAgain(survivors.others()));
+            state.addAll(SurvivingMembers.startAgain(survivors.others()));
         }
         survivors.startByHand().ifPresent(state::add);
         if (RepairProgress.isDone(outcome, recover())) {
@@ -249,8 +249,8 @@ public record DatabaseRepair(
                 new RepairSteps.Verify(List.of(), diagnosis.latest(), returning));
     }
 
-    private Survivors survivors() {
-        return Survivors.of(diagnosis);
+    private SurvivingMembers survivors() {
+        return SurvivingMembers.of(diagnosis);
     }
 
     private Inspection survivor() {

@@ -20,12 +20,15 @@ import java.util.stream.Stream;
 /// Repairs use the same shell and commands, so that they act on the member that they name.
 ///
 /// @param isVerified whether the name comes from the member's own database, not from the user
+/// @param hasDamagedLog whether its daemon has set a part of the Raft log aside, so that its copy
+///   may lack changes however new its last entry is
 public record Inspection(
         String member,
         boolean isVerified,
         RaftMembers raft,
         CommandShell shell,
-        AdminCommands commands) {
+        AdminCommands commands,
+        boolean hasDamagedLog) {
 
     /// How an attempt to inspect a member ended.
     public sealed interface Attempt {
@@ -66,12 +69,14 @@ public record Inspection(
         }
         var own = OwnAddress.parse(output(shell.run(OwnAddress.command(commands), "")));
         var name = identify(own, raft, known);
+        boolean damaged = output(shell.run(commands.findCorruptLogs(), "")).contains("corrupt-");
         if (name.isEmpty()) {
             return chosen.isEmpty()
                     ? new Attempt.Unidentified(raft)
-                    : new Attempt.Found(new Inspection(chosen, false, raft, shell, commands));
+                    : new Attempt.Found(
+                            new Inspection(chosen, false, raft, shell, commands, damaged));
         }
-        var found = new Inspection(name.get(), true, raft, shell, commands);
+        var found = new Inspection(name.get(), true, raft, shell, commands, damaged);
         return chosen.isEmpty() || chosen.equals(found.member())
                 ? new Attempt.Found(found)
                 : new Attempt.OtherMember(found);

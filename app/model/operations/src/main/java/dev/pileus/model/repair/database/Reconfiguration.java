@@ -117,7 +117,12 @@ record Reconfiguration(List<MovingMember> members, AdminCommands commands, Strin
         var output = member.run(commands.show());
         try {
             return new Inspection(
-                    member.name(), true, RaftMembers.parse(output), member.shell(), commands);
+                    member.name(),
+                    true,
+                    RaftMembers.parse(output),
+                    member.shell(),
+                    commands,
+                    member.run(commands.findCorruptLogs()).contains("corrupt-"));
         } catch (IllegalArgumentException unreadable) {
             throw member.failure(Phrase.verbatim(output));
         }

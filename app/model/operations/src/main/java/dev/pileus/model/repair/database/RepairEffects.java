@@ -19,7 +19,7 @@ import java.util.List;
 final class RepairEffects {
     private RepairEffects() {}
 
-    static List<Effect> ofRecovery(Diagnosis diagnosis, Survivors survivors) {
+    static List<Effect> ofRecovery(Diagnosis diagnosis, SurvivingMembers survivors) {
         var commands = survivors.recovered().commands();
         var effects = new ArrayList<>(ofStop(commands, survivors.names()));
         diagnosis

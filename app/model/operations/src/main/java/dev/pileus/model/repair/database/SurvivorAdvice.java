@@ -15,21 +15,25 @@ import java.util.Optional;
 /// @param member the inspected member with the newest entry; empty if none of them has a copy
 /// @param uninspected the answering members with a copy that were not inspected
 /// @param newerButSilent the inspected members that do not answer, and have a newer entry
+/// @param damaged the inspected members with a damaged log, which are recommended only if all are
 /// @param basis how far the entries could be compared
 public record SurvivorAdvice(
         Optional<String> member,
         List<String> uninspected,
         List<String> newerButSilent,
+        List<String> damaged,
         Basis basis) {
     /// Orders members by how recent their copy of the database is, the best last. Among equal
     /// copies a voter is better, since a write does not wait for stand-bys.
     static final Comparator<Inspection> BEST_LAST =
-            Comparator.comparing(Inspection::raft, RaftMembers.BY_NEWEST)
+            Comparator.comparing((Inspection copy) -> !copy.hasDamagedLog())
+                    .thenComparing(Inspection::raft, RaftMembers.BY_NEWEST)
                     .thenComparing(Inspection::isVoter);
 
     public SurvivorAdvice {
         uninspected = List.copyOf(uninspected);
         newerButSilent = List.copyOf(newerButSilent);
+        damaged = List.copyOf(damaged);
     }
 
     /// How the recommended survivor was chosen.
@@ -48,7 +52,9 @@ public record SurvivorAdvice(
         var probes = diagnosis.probes();
         var copies = diagnosis.inspections().stream().filter(Inspection::hasCopy).toList();
         var answering = copies.stream().filter(one -> probes.answers(one.member())).toList();
-        var candidates = answering.isEmpty() ? copies : answering;
+        var usable = answering.isEmpty() ? copies : answering;
+        var sound = usable.stream().filter(copy -> !copy.hasDamagedLog()).toList();
+        var candidates = sound.isEmpty() ? usable : sound;
         boolean comparable = candidates.stream().allMatch(one -> one.raft().hasNewest());
         // Among members with equally recent database copies, prefers the one that was inspected
         // last, which saves the user a step.
@@ -66,7 +72,7 @@ public record SurvivorAdvice(
                         .toList();
         var newer =
                 copies.stream()
-                        .filter(one -> !candidates.contains(one) && comparable)
+                        .filter(one -> !usable.contains(one) && !one.hasDamagedLog() && comparable)
                         .filter(one -> best.filter(chosen -> isNewer(one, chosen)).isPresent())
                         .map(Inspection::member)
                         .toList();
@@ -74,7 +80,9 @@ public record SurvivorAdvice(
                 candidates.size() == 1
                         ? Basis.ONLY_COPY
                         : comparable ? Basis.NEWEST_ENTRY : Basis.ROLE;
-        return new SurvivorAdvice(best.map(Inspection::member), uninspected, newer, basis);
+        var damaged =
+                copies.stream().filter(Inspection::hasDamagedLog).map(Inspection::member).toList();
+        return new SurvivorAdvice(best.map(Inspection::member), uninspected, newer, damaged, basis);
     }
 
     private static boolean isNewer(Inspection one, Inspection other) {
@@ -87,6 +95,7 @@ public record SurvivorAdvice(
         return !member.equals(Optional.of(survivor))
                 || !uninspected.isEmpty()
                 || !newerButSilent.isEmpty()
+                || damaged.contains(survivor)
                 || basis == Basis.ROLE;
     }
 
@@ -106,6 +115,9 @@ public record SurvivorAdvice(
                 details.add(Phrase.of("repair.advice.other", best));
             }
         });
+        if (!damaged.isEmpty()) {
+            details.add(Phrase.of("repair.advice.damaged", String.join(", ", damaged)));
+        }
         if (!uninspected.isEmpty()) {
             details.add(Phrase.of("repair.advice.uninspected", String.join(", ", uninspected)));
         }

@@ -142,9 +142,9 @@ public final class ConnectionEvidence implements EvidenceSource {
         var working = first(calls);
         if (working.isPresent()) {
             entry = working.get().getKey();
-            return Roster.ofCluster(working.get().getValue(), trusted(), time.instant())
-                    .with(shutdown())
-                    .with(reports());
+            var trusted = trusted();
+            var fingerprints = trusted.stream().map(Certificate::fingerprint).collect(Collectors.toSet());
+            return Roster.ofCluster(working.get().getValue(), fingerprints, time.instant()).with(shutdown()).with(reports(trusted));
         }
         if (refusal != null) {
             throw new StepPlan.FailedException(refusal);
@@ -165,13 +165,14 @@ public final class ConnectionEvidence implements EvidenceSource {
         return note.read();
     }
 
-    private Roster.Reports reports() {
+    private Roster.Reports reports(List<Certificate> trusted) {
         var server = ports.at(entry);
         return new Roster.Reports(
                 Reads.attempt(server.warnings()::list).orElse(List.of()).stream()
                         .filter(Availability::isReportedBy)
                         .toList(),
-                Reads.attempt(() -> Capabilities.of(server.server().get()).runsOnIncusOs())
+                trusted.stream().collect(Collectors.toMap(Certificate::name, Certificate::fingerprint, (first, _) -> first)),
+Reads.attempt(() -> Capabilities.of(server.server().get()).runsOnIncusOs())
                         .orElse(false));
     }
 
@@ -226,15 +227,14 @@ public final class ConnectionEvidence implements EvidenceSource {
         }
     }
 
-    private Set<String> trusted() {
+    private List<Certificate> trusted() {
         try {
             return ports.at(entry).certificates().list().stream()
                     .filter(certificate -> certificate.type().equals("server"))
-                    .map(Certificate::fingerprint)
-                    .collect(Collectors.toSet());
+                    .toList();
         } catch (ClientException unread) {
             LOG.debug("Cannot read the trust store: {}", unread.getMessage());
-            return Set.of();
+            return List.of();
         }
     }
 

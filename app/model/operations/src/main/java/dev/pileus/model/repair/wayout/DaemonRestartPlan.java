@@ -12,6 +12,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.MemberOperations;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
@@ -25,6 +26,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Restarts the daemon of a member, whether it serves or hangs. It needs the member's host, but
 /// neither its API nor a quorum, and so records no claim in the cluster.
@@ -34,6 +36,16 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
         implements StepPlan {
 
     private static final String KEY = "members.restart.";
+
+    /// Offers a restart for each daemon that runs and does not answer for no other reason.
+    static Stream<WayOut> offers(ClusterDiagnosis diagnosis) {
+        return diagnosis.faulty().stream()
+                .filter(member ->
+                        member.has(OutageCauses.DAEMON_HUNG)
+                                || member.has(OutageCauses.NOT_LISTENING))
+                .filter(member -> HostRepairSteps.obstacle(member.reading()).isEmpty())
+                .map(member -> new WayOut(WayOut.Kind.RESTART, List.of(member.name()), true));
+    }
 
     /// Asks all members and this member's host; blocks.
     public static DaemonRestartPlan read(DiagnosisService service, String member) {

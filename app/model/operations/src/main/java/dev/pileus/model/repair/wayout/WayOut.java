@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// A repair that a diagnosis allows. None of them gives up a member or its data.
 ///
-/// @param members those that it starts, gives a certificate, or no longer waits for
+/// @param members those that it starts or restarts, gives a certificate, or no longer waits for
 /// @param recommended false if it helps only after other work, or has a price that may be avoidable
 public record WayOut(Kind kind, List<String> members, boolean recommended) {
     public WayOut {
@@ -21,6 +21,7 @@ public record WayOut(Kind kind, List<String> members, boolean recommended) {
     /// The repairs, the least harmful first.
     public enum Kind {
         START,
+        RESTART,
         CERTIFICATE,
         UPDATE
     }
@@ -32,6 +33,7 @@ public record WayOut(Kind kind, List<String> members, boolean recommended) {
         }
         return Stream.of(
                         DaemonStartPlan.offers(diagnosis),
+                        DaemonRestartPlan.offers(diagnosis),
                         CertificateRepairPlan.offer(diagnosis).stream(),
                         UpdateContinuationPlan.offer(diagnosis).stream())
                 .flatMap(ways -> ways)
@@ -73,6 +75,7 @@ public record WayOut(Kind kind, List<String> members, boolean recommended) {
         var steps = new HostRepairSteps(this, service, current);
         return switch (kind) {
             case START -> new DaemonStartPlan(steps);
+            case RESTART -> DaemonRestartPlan.read(service, members.getFirst());
             case CERTIFICATE -> CertificateRepairPlan.of(steps);
             case UPDATE -> new UpdateContinuationPlan(steps);
         };

@@ -305,7 +305,7 @@ class DatabaseRepairTest {
     private static DatabaseRepair plan(
             StandInHost host, Product product, String now, String later) {
         var raft = Evidence.inspection("m3", "7", ROLES).raft();
-        var survivor = new Inspection("m3", true, raft, host, StandInHost.commands(product));
+        var survivor = new Inspection("m3", true, raft, host, StandInHost.commands(product), false);
         return new DatabaseRepair(
                 new Diagnosis(Evidence.leaderless(), answering(now), List.of(survivor)),
                 "copy",

@@ -230,7 +230,11 @@ class DiagnosisTest {
                                 new Diagnosis(leaderless(), answering(answering), inspections)))
                 .isEqualTo(
                         new SurvivorAdvice(
-                                Optional.of(survivor), words(uninspected), words(newer), basis));
+                                Optional.of(survivor),
+                                words(uninspected),
+                                words(newer),
+                                List.of(),
+                                basis));
     }
 
     private static Diagnosis lost(Probes probes, String inspected, String roles) {

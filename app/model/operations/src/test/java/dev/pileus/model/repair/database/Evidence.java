@@ -57,7 +57,8 @@ final class Evidence {
                 true,
                 RaftMembers.parse(heading + list(roles)),
                 new MemberShell("root@" + member),
-                AdminCommands.usual(Product.INCUS));
+                AdminCommands.usual(Product.INCUS),
+                false);
     }
 
     static List<String> words(String text) {

@@ -89,6 +89,9 @@ class HostFaultsTest {
         scene.m3.port(State.CLOSED).host("pid 77", "process S 900");
 
         assertThat(scene.causes()).containsExactly("m3 NOT_LISTENING");
+        assertThat(WayOut.of(scene.diagnosis()))
+                .map(WayOut::kind)
+                .containsExactly(WayOut.Kind.RESTART);
     }
 
     @Test

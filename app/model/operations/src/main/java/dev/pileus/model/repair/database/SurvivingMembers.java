@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /// @param recovered the member whose copy becomes the cluster's
 /// @param others those that the console stops and starts
 /// @param byHand the names of those whose hosts it cannot reach or identify
-record Survivors(Inspection recovered, List<Inspection> others, List<String> byHand) {
+record SurvivingMembers(Inspection recovered, List<Inspection> others, List<String> byHand) {
 
-    static Survivors of(Diagnosis diagnosis) {
+    static SurvivingMembers of(Diagnosis diagnosis) {
         var recovered = diagnosis.latest().orElseThrow();
         var others = new ArrayList<Inspection>();
         var byHand = new ArrayList<String>();
@@ -29,7 +29,7 @@ record Survivors(Inspection recovered, List<Inspection> others, List<String> byH
                         .ifPresentOrElse(others::add, () -> byHand.add(name));
             }
         }
-        return new Survivors(recovered, List.copyOf(others), List.copyOf(byHand));
+        return new SurvivingMembers(recovered, List.copyOf(others), List.copyOf(byHand));
     }
 
     /// Returns the members that the console stops and starts, the recovered one first.

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The recovery of m3 while the stand-bys m4 and m5 survive too.
-class SurvivorsTest {
+class SurvivingMembersTest {
 
     private static final AdminCommands COMMANDS = StandInHost.commands(Product.INCUS);
     private static final List<String> NAMES = List.of("m3", "m4", "m5");
@@ -145,6 +145,19 @@ class SurvivorsTest {
         assertThat(said(run(plan()))).contains(text);
         assertThat(host("m3").read("calls")).doesNotContain("recover");
         assertThat(hosts.values()).allMatch(host -> host.has("running"));
+    }
+
+    @Test
+    void recommendsNoCopyWithADamagedLog() throws Exception {
+        host("m3").write("state/database/global/segment", "99");
+        assertThat(SurvivorAdvice.of(inspected()).member()).contains("m3");
+
+        host("m3").write("state/database/global/corrupt-17-open-1", "");
+
+        var advice = SurvivorAdvice.of(inspected());
+        assertThat(advice.member().orElseThrow()).isNotEqualTo("m3");
+        assertThat(StandInHost.ENGLISH.text(advice.remark("m3").detail()))
+                .contains("The log is damaged on m3");
     }
 
     private StandInHost host(String name) {
