@@ -51,7 +51,7 @@ final class CertificateDiffersCause implements OutageCause {
     }
 
     private static boolean isNewer(X509Certificate shown, X509Certificate expected) {
-        return shown.getNotBefore().after(expected.getNotBefore());
+        return shown.getNotBefore().toInstant().isAfter(expected.getNotBefore().toInstant());
     }
 
     private static boolean isOfDaemon(X509Certificate shown) {

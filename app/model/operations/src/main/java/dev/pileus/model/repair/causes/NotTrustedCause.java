@@ -68,17 +68,23 @@ final class NotTrustedCause implements OutageCause {
     }
 
     /// Returns a plain request, since the stock clients add only the certificates of clients. LXD
-    /// 6.10 refuses a second entry of the member's name, so LXD's entry is given the new certificate.
-    private static String command(MemberReading member, X509Certificate certificate, ClusterEvidence cluster) {
+    /// 6.10 refuses a second entry of the member's name, so LXD's entry is given the new
+    /// certificate.
+    private static String command(
+            MemberReading member, X509Certificate certificate, ClusterEvidence cluster) {
         var pem = PemCertificates.text(List.of(certificate));
-        var body = Json.mapper().createObjectNode().put("type", "server").put("name", member.name());
+        var body =
+                Json.mapper().createObjectNode().put("type", "server").put("name", member.name());
         boolean isLxc = new StockCommands(member.state().orElseThrow().product(), "").isLxc();
         var former = cluster.roster().reports().certificates().get(member.name());
         if (isLxc && former != null) {
             return "lxc query -X PUT %s -d %s"
-                    .formatted(ShellWords.quotedIfNeeded("/1.0/certificates/" + former), ShellWords.quoted(body.put("certificate", pem).toString()));
+                    .formatted(
+                            ShellWords.quotedIfNeeded("/1.0/certificates/" + former),
+                            ShellWords.quoted(body.put("certificate", pem).toString()));
         }
         body.put("certificate", pem.replaceAll("-----.*-----|\\s", ""));
-        return "%s query -X POST /1.0/certificates -d %s".formatted(isLxc ? "lxc" : "incus", ShellWords.quoted(body.toString()));
+        return "%s query -X POST /1.0/certificates -d %s"
+                .formatted(isLxc ? "lxc" : "incus", ShellWords.quoted(body.toString()));
     }
 }

@@ -34,7 +34,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -143,8 +142,11 @@ public final class ConnectionEvidence implements EvidenceSource {
         if (working.isPresent()) {
             entry = working.get().getKey();
             var trusted = trusted();
-            var fingerprints = trusted.stream().map(Certificate::fingerprint).collect(Collectors.toSet());
-            return Roster.ofCluster(working.get().getValue(), fingerprints, time.instant()).with(shutdown()).with(reports(trusted));
+            var fingerprints =
+                    trusted.stream().map(Certificate::fingerprint).collect(Collectors.toSet());
+            return Roster.ofCluster(working.get().getValue(), fingerprints, time.instant())
+                    .with(shutdown())
+                    .with(reports(trusted));
         }
         if (refusal != null) {
             throw new StepPlan.FailedException(refusal);
@@ -171,8 +173,13 @@ public final class ConnectionEvidence implements EvidenceSource {
                 Reads.attempt(server.warnings()::list).orElse(List.of()).stream()
                         .filter(Availability::isReportedBy)
                         .toList(),
-                trusted.stream().collect(Collectors.toMap(Certificate::name, Certificate::fingerprint, (first, _) -> first)),
-Reads.attempt(() -> Capabilities.of(server.server().get()).runsOnIncusOs())
+                trusted.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Certificate::name,
+                                        Certificate::fingerprint,
+                                        (first, _) -> first)),
+                Reads.attempt(() -> Capabilities.of(server.server().get()).runsOnIncusOs())
                         .orElse(false));
     }
 

@@ -46,12 +46,13 @@ public record Roster(
     /// @param unavailable its warnings about pools and networks that a member cannot use
     /// @param certificates the fingerprint under which the trust store lists each member, by name
     /// @param onIncusOs whether the hosts have no shell
-    public record Reports(List<Warning> unavailable, Map<String, String> certificates, boolean onIncusOs) {
+    public record Reports(
+            List<Warning> unavailable, Map<String, String> certificates, boolean onIncusOs) {
         public static final Reports NONE = new Reports(List.of(), Map.of(), false);
 
         public Reports {
             unavailable = List.copyOf(unavailable);
-certificates = Map.copyOf(certificates);
+            certificates = Map.copyOf(certificates);
         }
     }
 
