@@ -1,6 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.model.repair.causes.EvidenceTexts;
+import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.causes.OutageFinding;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
@@ -68,7 +69,8 @@ record DiagnosisText(Invocation invocation) {
             invocation.println("  " + text(Phrase.of("diagnosis.cli.next", finding.next())));
             finding.command().lines().forEach(line -> invocation.println("    " + line));
         }
-        if (member.needsLog() && !member.log(LOG_LINES).isEmpty()) {
+        if ((member.needsLog() || member.has(OutageCauses.DAEMON_STOPPED))
+                && !member.log(LOG_LINES).isEmpty()) {
             invocation.println("  " + text(Phrase.of("diagnosis.cli.log")));
             for (var entry : member.log(LOG_LINES)) {
                 invocation.println(

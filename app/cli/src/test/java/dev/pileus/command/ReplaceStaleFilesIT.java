@@ -61,7 +61,7 @@ class ReplaceStaleFilesIT {
         var containers = Path.of(site.folder("m2"), "containers");
         Files.writeString(containers.resolve("team_cut/backup.yaml"), "");
         Files.writeString(
-                Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), "{");
+                Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), "");
         Files.delete(share);
 
         var request = "replace m2 --server " + site.socket("m2");
@@ -77,6 +77,7 @@ class ReplaceStaleFilesIT {
 
         // A run that has failed at its first step is simply applied again.
         assertThat(failsAtFirstStep(site)).contains("Another console is joining");
+        stopsAtANamesake(site, containers.resolve("db/backup.yaml"));
         site.apply(0);
 
         assertThat(settings(site)).isEqualTo(before);
@@ -95,6 +96,18 @@ class ReplaceStaleFilesIT {
                 .map(command -> command.group(1))
                 .distinct()
                 .forEach(command -> site.clientAt("m2", command));
+    }
+
+    /// Makes `db` look like another server's instance, whose pool had another name.
+    private static void stopsAtANamesake(JoinSite site, Path file) throws IOException {
+        var own = Files.readString(file);
+        var foreign =
+                own.replaceAll("volatile.uuid: .*", "volatile.uuid: other")
+                        .replace("name: files", "name: theirs");
+        Files.writeString(file, foreign);
+        assertThat(site.apply(1)).contains("another instance named db");
+        assertThat(file).hasContent(foreign);
+        Files.writeString(file, own);
     }
 
     private static String failsAtFirstStep(JoinSite site) {
@@ -128,7 +141,11 @@ class ReplaceStaleFilesIT {
         site.client("export db %s --instance-only".formatted(home.resolve("db.tar.gz")));
         site.client("init busybox original -s fast --target m1 -c limits.memory=64MiB");
         site.client("config set original user.edited=yes");
+        // LXD 6 takes a copy for its original, and so needs one whose file it has rewritten.
         site.client("copy original spare --target m2");
+        if (site.cluster().hasExtension("storage_source_recover")) {
+            site.client("config set spare user.rewritten=yes");
+        }
         site.client("project create team -c features.images=false -c features.profiles=false");
         site.client("init busybox cut -s files --target m2 --project team -c limits.cpu=1");
     }

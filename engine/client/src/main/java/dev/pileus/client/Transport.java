@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.base.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,8 +33,7 @@ final class Transport {
     <T> T send(ApiRequest request, Timeouts timeouts, Exchange.Decoder<T> decoder) {
         // Refreshes before the time limit starts: a slow provider is not a silent member.
         wire.requireLogin(addresses.first(), request);
-        boolean patient = request.isSlowListing() && timeouts.equals(Timeouts.DEFAULT);
-        var deadline = Deadline.in(patient ? Timeouts.LISTING : timeouts.total());
+        var deadline = Deadline.in(request.isSlowListing() ? timeouts.listing() : timeouts.total());
         var failures = new ArrayList<ClientException>();
         for (var endpoint : addresses.inOrder()) {
             var left = deadline.left();
@@ -43,7 +43,7 @@ final class Transport {
             wire.check(endpoint, request);
             var exchange = new Exchange<>(endpoint, request, timeouts, decoder);
             try {
-                var answer = inTurn(endpoint, request, () -> exchange.run(wire, left));
+                var answer = inTurn(endpoint, request, left, () -> exchange.run(wire, left));
                 addresses.worked(endpoint);
                 return answer;
             } catch (ClientException e) {
@@ -62,13 +62,15 @@ final class Transport {
 
     /// Lets a read through a socket by ssh wait until the tunnel has room for it. Changes and the
     /// waits for their operations never queue.
-    private <T> T inTurn(Endpoint endpoint, ApiRequest request, Supplier<T> exchange) {
+    private <T> T inTurn(
+            Endpoint endpoint, ApiRequest request, Duration longestWait, Supplier<T> exchange) {
         var tunnel = wire.route().tunnel().filter(_ -> endpoint instanceof Endpoint.Unix);
         if (tunnel.isEmpty() || !request.isReading() || request.awaitsOperation()) {
             return exchange.get();
         }
         try {
-            return tunnel.get().inTurn(exchange);
+            // A slow listing also asks whether its server still answers.
+            return tunnel.get().inTurn(request.isSlowListing() ? 2 : 1, longestWait, exchange);
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
             throw new ClientException(

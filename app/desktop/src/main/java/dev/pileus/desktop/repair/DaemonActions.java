@@ -53,7 +53,7 @@ public record DaemonActions(ClusterContext context) {
     }
 
     /// Shows that it waits, since a daemon that hangs delays the plan by several timeouts.
-    private void restart(String member) {
+    public void restart(String member) {
         if (context.plans().refuseIfReadOnly()) {
             return;
         }

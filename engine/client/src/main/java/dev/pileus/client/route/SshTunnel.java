@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -99,12 +100,15 @@ public final class SshTunnel {
     }
 
     /// Runs a read on the daemon's socket, once few enough others are running; blocks.
-    public <T> T inTurn(Supplier<T> read) throws InterruptedException {
-        reads.acquire();
+    ///
+    /// @param longestWait after it the read runs regardless, if need be with a login of its own
+    public <T> T inTurn(int sessions, Duration longestWait, Supplier<T> read)
+            throws InterruptedException {
+        boolean hasTurn = reads.tryAcquire(sessions, longestWait.toMillis(), TimeUnit.MILLISECONDS);
         try {
             return read.get();
         } finally {
-            reads.release();
+            reads.release(hasTurn ? sessions : 0);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.repair.DaemonActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Right;
@@ -108,6 +109,11 @@ final class DiagnosisActions implements DiagnosisDialog.Commands {
     @Override
     public void take(WayOut way) {
         if (context.plans().refuseIfReadOnly()) {
+            return;
+        }
+        if (way.kind() == WayOut.Kind.RESTART) {
+            // As a request, it is refused while other work holds the member.
+            new DaemonActions(context).restart(way.members().getFirst());
             return;
         }
         var diagnosis = session.state().getValue().diagnosis().orElseThrow();

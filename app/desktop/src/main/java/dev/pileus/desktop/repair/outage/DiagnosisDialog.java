@@ -9,7 +9,6 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.causes.OutageFinding;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
 import dev.pileus.model.repair.evidence.DaemonLog;
@@ -214,11 +213,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         form.block(part);
         var found = session.state().map(this::diagnosed);
         lifetime.follow(
-                found.map(now ->
-                        now.filter(asked ->
-                                        asked.has(OutageCauses.UNKNOWN)
-                                                || asked.has(OutageCauses.START_FAILS))
-                                .isPresent()),
+                found.map(now -> now.filter(MemberDiagnosis::needsLog).isPresent()),
                 unknown -> Widgets.show(lines, unknown));
         lifetime.follow(
                 found.map(now -> now.map(asked -> asked.log(LOG_LINES)).orElse(List.of())),

@@ -41,11 +41,6 @@ public final class LogFilter {
             Pattern.compile(
                     "(?<=cluster|server|client)\\.key\\b(?!\\\\*\"?=|\\\\*\":)|[\\w.$]*Exception\\b|[\\w-]*\\.[\\w.-]+:\\d{1,5}\\b");
 
-    /// Matches the start of an error whose subject is a key, with a cause in words after it.
-    private static final Pattern FAILED_STEP =
-            Pattern.compile(
-                    "(?i)\\b(?:failed|unable|cannot|couldn't|error) [a-z ]{0,60}?\\b(?<subject>key|credential)[a-z]{0,4}: (?:[a-z0-9/._-]{1,60}:? ){2}[a-z]");
-
     private static final Pattern QUOTED_VALUE = Pattern.compile("(?<= )(\\\\*[\"']).*?\\1");
 
     /// Matches fixed error texts, which stay even after the name of a secret.
@@ -55,7 +50,7 @@ public final class LogFilter {
                             + "|no such file or directory|certificate has expired|connection refused|disk image is malformed"
                             + "|operation not permitted|input/output error|too many open files|address already in use"
                             + "|cannot assign requested address|no such host|cannot allocate memory|invalid argument"
-                            + "|private key does not match public key|executable file not found");
+                            + "|private key does not match public key|executable file not found|no such (?:device|process)");
 
     /// Matches a digest that is known to be a fingerprint. The secret of a token has the same form.
     private static final Pattern FINGERPRINT =
@@ -119,8 +114,7 @@ public final class LogFilter {
         var mention = MENTION.matcher(line);
         var name = MERE_NAME.matcher(line).useTransparentBounds(true);
         while (mention.find()) {
-            if (!name.region(mention.start(), line.length()).lookingAt()
-                    && !isFailedStep(line, mention.start())) {
+            if (!name.region(mention.start(), line.length()).lookingAt()) {
                 var head = QUOTED_VALUE.matcher(line.substring(0, mention.start())).replaceAll(CUT);
                 var error = SYSTEM_ERROR.matcher(line);
                 return head
@@ -130,13 +124,6 @@ public final class LogFilter {
             }
         }
         return line;
-    }
-
-    private static boolean isFailedStep(String line, int mention) {
-        return FAILED_STEP
-                .matcher(line)
-                .results()
-                .anyMatch(step -> step.start("subject") == mention);
     }
 
     private static String unlessRandom(MatchResult word) {

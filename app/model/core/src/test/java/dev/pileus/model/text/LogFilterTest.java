@@ -27,8 +27,6 @@ class LogFilterTest {
                 "ssh fails: root@m1: Permission denied (publickey,password).",
                 "Started Pileus 0.6.0-SNAPSHOT+1a2b3c4d-5e6f7a8b, Linux 6.6.87.2-microsoft-standard-WSL2",
                 "Error: failed to load TLS certificate: tls: private key does not match public key",
-                "Error: Failed to generate key: read /dev/urandom: no such device",
-                "incus.service: Failed to determine group credentials: No such process",
                 "接続できません。"
             })
     void keepsFramesAndTheLinesOfCauses(String line) {
@@ -53,9 +51,9 @@ class LogFilterTest {
     }
 
     @Test
-    void cutsASingleWordAfterAFailedKey() {
-        assertThat(LogFilter.text("Failed to parse key: hunter2"))
-                .isEqualTo("Failed to parse key: …");
+    void keepsTheReasonOfAFailedStepThatNamesASecret() {
+        assertThat(LogFilter.text("Failed to determine group credentials: No such process"))
+                .isEqualTo("Failed to determine group credentials: … No such process");
     }
 
     @Test

@@ -45,11 +45,10 @@ public record ClusterCheck(
             InstantSource time)
             throws InterruptedException {
         var api = connection.api();
-        var usual = Timeouts.DEFAULT;
         var timeouts =
                 limit.isZero()
-                        ? usual
-                        : new Timeouts(usual.connect(), usual.read(), limit.dividedBy(2));
+                        ? Timeouts.DEFAULT
+                        : Timeouts.DEFAULT.withListing(limit.dividedBy(2));
         var read =
                 FreshImage.read(
                         api.within(timeouts),

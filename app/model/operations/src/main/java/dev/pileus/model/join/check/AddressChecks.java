@@ -84,10 +84,19 @@ public record AddressChecks(ClusterImage cluster, ServerSurvey server, HostAddre
             return topic.obstacle("nameUnresolved", name);
         }
         var text = IpLiterals.text(bound.get());
+        var meant = other.resolved(address);
+        if (server.listensOnAllAddresses(address) && bound.get().isLoopbackAddress()) {
+            // The daemon listens on all addresses already, so only the member's view counts.
+            return meant.stream()
+                    .map(IpLiterals::text)
+                    .filter(ip -> server.lacks(new HostAddress(ip, address.port())))
+                    .findFirst()
+                    .map(ip -> topic.obstacle("nameDiffers", name, text, member, ip))
+                    .orElseGet(topic::fine);
+        }
         if (isOutOfReach(bound.get()) || server.lacks(new HostAddress(text, address.port()))) {
             return topic.obstacle("nameElsewhere", name, text);
         }
-        var meant = other.resolved(address);
         return meant.isEmpty() || meant.contains(bound.get())
                 ? topic.fine()
                 : topic.obstacle(

@@ -20,7 +20,7 @@ record BridgeChecks(ServerSurvey server, Network bridge, Topic topic) {
         var name = bridge.name();
         var checks = new ArrayList<JoinCheck>();
         var subnets = Stream.concat(subnet("ipv4").stream(), subnet("ipv6").stream()).toList();
-        if (subnets.isEmpty()) {
+        if (subnets.isEmpty() && !isFan()) {
             return checks;
         }
         subnets.forEach(subnet -> overlap(subnet).ifPresent(checks::add));
@@ -31,11 +31,10 @@ record BridgeChecks(ServerSurvey server, Network bridge, Topic topic) {
         if (subnet("ipv6").isPresent() && host.lacks(Need.IPV6)) {
             checks.add(topic.obstacle("noIpv6", name));
         }
-        if (host.lacks(Need.DNSMASQ)
-                && !bridge.config().getOrDefault("dns.mode", "").equals("none")) {
+        if (host.lacks(Need.DNSMASQ) && usesDnsmasq()) {
             checks.add(topic.obstacle("noDnsmasq", name));
         }
-        if (!bridge.config().getOrDefault("raw.dnsmasq", "").contains("port=")) {
+        if (usesDnsmasq() && !setting("raw.dnsmasq").contains("port=")) {
             onAllAddresses(host.listeners(), 53)
                     .ifPresent(program -> checks.add(topic.obstacle("dnsTaken", name, program)));
         }
@@ -51,7 +50,9 @@ record BridgeChecks(ServerSurvey server, Network bridge, Topic topic) {
     private Optional<JoinCheck> overlap(Subnet own) {
         for (var link : server.interfaces().entrySet()) {
             for (var other : link.getValue()) {
-                if (other.overlaps(own) && other.length() >= own.length()) {
+                if (!other.address().isLinkLocalAddress()
+                        && other.overlaps(own)
+                        && other.length() >= own.length()) {
                     return Optional.of(
                             topic.obstacle(
                                     "subnetTaken", bridge.name(), link.getKey(), other.toString()));
@@ -64,7 +65,9 @@ record BridgeChecks(ServerSurvey server, Network bridge, Topic topic) {
     /// Returns the program that has a port on every address, and so also on those of the bridge.
     private Optional<String> onAllAddresses(List<HostView.Listener> sockets, int port) {
         var wildcards = new HashSet<>(Set.of("*:" + port));
-        subnet("ipv4").ifPresent(_ -> wildcards.add("0.0.0.0:" + port));
+        if (subnet("ipv4").isPresent() || isFan()) {
+            wildcards.add("0.0.0.0:" + port);
+        }
         subnet("ipv6").ifPresent(_ -> wildcards.add("[::]:" + port));
         return sockets.stream()
                 .filter(socket -> wildcards.contains(socket.address()))
@@ -73,6 +76,21 @@ record BridgeChecks(ServerSurvey server, Network bridge, Topic topic) {
     }
 
     private Optional<Subnet> subnet(String family) {
-        return Subnet.parse(bridge.config().getOrDefault(family + ".address", ""));
+        return Subnet.parse(setting(family + ".address"));
+    }
+
+    /// A fan bridge of LXD derives its subnet from the host's address.
+    private boolean isFan() {
+        return setting("bridge.mode").equals("fan");
+    }
+
+    private boolean usesDnsmasq() {
+        return !setting("dns.mode").equals("none")
+                || !setting("ipv4.dhcp").equals("false")
+                || subnet("ipv6").isPresent();
+    }
+
+    private String setting(String key) {
+        return bridge.config().getOrDefault(key, "");
     }
 }

@@ -14,6 +14,7 @@ import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.OwnKeys.Owner;
 import dev.pileus.model.join.server.RecoveryScan;
 import dev.pileus.model.join.server.ServerSurvey;
+import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,9 +110,20 @@ public record PoolChecks(
         return RecoveryScan.staleInstance(failure)
                 .map(key ->
                         topic(pool)
-                                .obstacle("staleFile", pool.name(), key.title(), failure.reason()))
+                                .obstacle(
+                                        "staleFile",
+                                        pool.name(),
+                                        key.title(),
+                                        failure.reason(),
+                                        Phrase.of("joining.leaveOut", key.title())))
                 .map(check -> setup(pool, Way.PRESENT, check))
-                .orElseGet(() -> refused(pool, "scanFailed", failure.reason()));
+                .orElseGet(() ->
+                        refused(
+                                pool,
+                                RecoveryScan.concernsInstanceFile(failure)
+                                        ? "damagedFile"
+                                        : "scanFailed",
+                                failure.reason()));
     }
 
     /// Looks for a former member's data. Where the console cannot see whether it is there, only a

@@ -153,7 +153,8 @@ public record DataItem(
                 type, project, pool, name, Map.of(), Power.STOPPED, List.of(), null, null);
     }
 
-    private String uuid() {
+    /// Returns an instance's UUID; empty if it is not known.
+    public String uuid() {
         return keys.getOrDefault("volatile.uuid", "");
     }
 

@@ -104,6 +104,23 @@ JOIN projects p ON p.id = v.project_id JOIN nodes n ON n.id = v.node_id
                         : null);
     }
 
+    /// Returns the profiles of each instance that has any, in their order.
+    Optional<Map<InstanceKey, List<String>>> profiles() {
+        return select(
+                        List.of("p.name", "i.name", "printf('%09d', u.apply_order)", "f.name"),
+"""
+instances_profiles u JOIN instances i ON i.id = u.instance_id JOIN profiles f ON f.id = u.profile_id
+JOIN projects p ON p.id = i.project_id JOIN nodes n ON n.id = i.node_id
+""")
+                .map(rows ->
+                        rows.stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                row -> new InstanceKey(row.get(0), row.get(1)),
+                                                Collectors.mapping(
+                                                        List::getLast, Collectors.toList()))));
+    }
+
     /// Returns the own devices of each instance that has any.
     Optional<Map<InstanceKey, Map<String, Map<String, String>>>> devices() {
         return select(

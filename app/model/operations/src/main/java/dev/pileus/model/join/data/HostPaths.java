@@ -5,9 +5,11 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.restore.DeviceReferences;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The files and folders of the host that a dead member's instances need. A recovery fails for all
@@ -22,23 +24,21 @@ public record HostPaths(Map<InstanceKey, List<String>> byInstance) {
     /// Reads the devices that the records lack from the profiles and the database; blocks.
     public static HostPaths read(
             ServerApi cluster, ClusterImage image, String member, MemberRecords records) {
-        var own = new DatabaseRecords(cluster, member).devices().orElse(Map.of());
-        var inherited = new HashMap<InstanceKey, Map<String, Map<String, String>>>();
-        for (var profile : image.definitions().profiles()) {
-            profile.usedBy().stream()
-                    .flatMap(url -> InstanceKey.ofUrl(url).stream())
-                    .forEach(user ->
-                            inherited
-                                    .computeIfAbsent(user, _ -> new HashMap<>())
-                                    .putAll(profile.devices()));
-        }
+        var database = new DatabaseRecords(cluster, member);
+        var own = database.devices().orElse(Map.of());
+        var profiles = database.profiles().orElseGet(() -> unordered(image));
         var paths = new HashMap<InstanceKey, List<String>>();
         for (var item : records.items()) {
             if (item.type() == DataItem.Type.INSTANCE) {
-                var devices = new HashMap<>(inherited.getOrDefault(item.key(), Map.of()));
-                devices.putAll(own.getOrDefault(item.key(), Map.of()));
+                var key = item.key();
+                var devices =
+                        expanded(
+                                image,
+                                key,
+                                profiles.getOrDefault(key, List.of()),
+                                own.getOrDefault(key, Map.of()));
                 paths.put(
-                        item.key(),
+                        key,
                         required(
                                 item.instance() == null
                                         ? DeviceReferences.of(devices)
@@ -46,6 +46,36 @@ public record HostPaths(Map<InstanceKey, List<String>> byInstance) {
             }
         }
         return new HostPaths(paths);
+    }
+
+    /// Returns the profiles of each instance as far as the API tells them, which is without order.
+    private static Map<InstanceKey, List<String>> unordered(ClusterImage image) {
+        var profiles = new HashMap<InstanceKey, List<String>>();
+        for (var profile : image.definitions().profiles()) {
+            profile.usedBy().stream()
+                    .flatMap(url -> InstanceKey.ofUrl(url).stream())
+                    .forEach(user ->
+                            profiles.computeIfAbsent(user, _ -> new ArrayList<>())
+                                    .add(profile.name()));
+        }
+        return profiles;
+    }
+
+    /// Lays an instance's own devices over those of its profiles.
+    static Map<String, Map<String, String>> expanded(
+            ClusterImage image,
+            InstanceKey key,
+            List<String> profiles,
+            Map<String, Map<String, String>> own) {
+        var devices = new TreeMap<String, Map<String, String>>();
+        var home = image.definitions().home(key.project(), "features.profiles");
+        for (var name : profiles) {
+            image.definitions()
+                    .profile(home, name)
+                    .ifPresent(profile -> devices.putAll(profile.devices()));
+        }
+        devices.putAll(own);
+        return devices;
     }
 
     private static List<String> required(Stream<DeviceReferences> devices) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// file on the disk may be outdated or damaged: a copy that has never run still has that of its
 /// original, and an export of Incus 6.0.4 drops its snapshots.
 public final class InstanceFile {
-    /// The comment with which such a file begins.
-    public static final String FIRST_LINE = "# Composed by Pileus from the records of the cluster.";
+    /// The drivers whose volumes the console can mount to write the file.
+    private static final Set<String> DRIVERS = Set.of("dir", "btrfs", "zfs");
 
     /// The architectures, by their number in the database.
     private static final List<String> ARCHITECTURES =
@@ -42,14 +43,20 @@ public final class InstanceFile {
         this.item = item;
     }
 
-    /// Returns the text of the file; empty if the database refuses a query or lacks the instance.
-    /// Blocks.
+    /// Returns the text of the file; empty if the database refuses a query or lacks the instance,
+    /// or if the file could not be written on its pool. Blocks.
     public static Optional<String> compose(
             ServerApi server, ClusterImage cluster, String member, DataItem item) {
+        if (cluster.definitions()
+                .pool(item.pool())
+                .filter(pool -> DRIVERS.contains(pool.driver()))
+                .isEmpty()) {
+            return Optional.empty();
+        }
         try {
             var document =
                     new InstanceFile(new DatabaseRecords(server, member), cluster, item).document();
-            return Optional.of(FIRST_LINE + "\n" + document.toPrettyString());
+            return Optional.of(document.toPrettyString());
         } catch (NoSuchElementException unread) {
             return Optional.empty();
         }
@@ -98,14 +105,7 @@ public final class InstanceFile {
                                 time("i.creation_date"),
                                 "i.description")
                         .getFirst();
-        var profiles =
-                rows(
-                                "JOIN instances_profiles u ON u.instance_id = i.id JOIN profiles f ON f.id = u.profile_id",
-                                "printf('%09d', u.apply_order)",
-                                "f.name")
-                        .stream()
-                        .map(List::getLast)
-                        .toList();
+        var profiles = database.profiles().orElseThrow().getOrDefault(item.key(), List.of());
         var devices = database.devices().orElseThrow().getOrDefault(item.key(), Map.of());
         var instance =
                 Json.mapper()
@@ -127,13 +127,8 @@ public final class InstanceFile {
                                                 "c.key",
                                                 "c.value")))
                         .putPOJO("devices", devices);
-        var expanded = new TreeMap<String, Map<String, String>>();
-        var home = cluster.definitions().home(item.project(), "features.profiles");
-        for (var name : profiles) {
-            expanded.putAll(cluster.definitions().profile(home, name).orElseThrow().devices());
-        }
-        expanded.putAll(devices);
-        return instance.putPOJO("expanded_devices", expanded);
+        return instance.putPOJO(
+                "expanded_devices", HostPaths.expanded(cluster, item.key(), profiles, devices));
     }
 
     /// Returns the snapshots, the oldest first. Each has the profiles of its instance.

@@ -1,7 +1,6 @@
 package dev.pileus.model.join.run;
 
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
@@ -42,32 +41,7 @@ public record DiskRecovery(JoinRun run) implements Task, Expecting {
                 .flatMap(origin -> run.intent().from(origin).stream())
                 .forEach(item -> empty.holdAutostart(context, item));
         settings().forEach(item -> item.restore(context));
-        pools.forEach(pool -> removeStandIns(context, pool.name()));
         run.reach(Stage.RECOVERED);
-    }
-
-    private void removeStandIns(StepContext context, String pool) {
-        var server = run.intent().target().server();
-        if (run.intent().replaces()
-                && server.endpoint(run.sources()) instanceof Endpoint.Unix
-                && run.cluster()
-                        .definitions()
-                        .pool(pool)
-                        .orElseThrow()
-                        .driver()
-                        .matches("zfs|lvm")) {
-            try (var opened = server.open(run.sources())) {
-                new StaleFiles(run, opened)
-                        .removeStandIns(pool)
-                        .ifPresent(reason ->
-                                context.readBack()
-                                        .note(
-                                                Phrase.of(
-                                                        "joining.result.standInsLeft",
-                                                        pool,
-                                                        reason)));
-            }
-        }
     }
 
     @Override

@@ -83,8 +83,10 @@ record ItemSettings(DataItem item, String member) {
         }
         var calls = context.server().instances();
         var recovered = calls.get(item.project(), item.name()).value();
-        // Saves also an unchanged record, since that rewrites the file on the disk.
         var update = updateOf(recovered);
+        if (update.equals(recovered.writable())) {
+            return;
+        }
         try {
             context.finish(
                     calls.update(item.project(), item.name(), update, ""),

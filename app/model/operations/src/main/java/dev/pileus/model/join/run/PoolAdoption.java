@@ -82,7 +82,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                 Capabilities.of(run.cluster().server()).storage().hasUpstreamPoolTables();
         if (isUpstream) {
             run.intent().adopted().forEach(pool -> register(server, pool));
-            pools.forEach(pool -> new StaleFiles(run, opened).mend(pool.name()));
+            mendFiles(opened, pools);
         }
         // A scan names the profiles and networks of a project only once that exists.
         boolean needsCluster = attachesOtherVolumes();
@@ -102,6 +102,17 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                     .ifPresent(profile -> copy(server, profile));
         }
         return true;
+    }
+
+    /// After a failure the server forgets the adopted pools, so that the next attempt may use
+    /// others.
+    private void mendFiles(ClusterConnection opened, List<NewStoragePool> pools) {
+        try {
+            pools.forEach(pool -> new StaleFiles(run, opened).mend(pool.name()));
+        } catch (FailedException failure) {
+            run.intent().adopted().forEach(new PoolRegistration(opened.api())::forget);
+            throw failure;
+        }
     }
 
     /// Finds the source of a pool in the state directory, whose path only a shell tells. The server

@@ -9,7 +9,6 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.PoolSources;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostShell;
-import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn.Origin;
 import dev.pileus.model.join.data.InstanceFile;
@@ -17,8 +16,6 @@ import dev.pileus.model.join.server.RecoveryScan;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Replaces the `backup.yaml` of instances at which the scan of an old pool gives up, since one
 /// such file keeps all instances from coming back. Methods block.
@@ -27,8 +24,9 @@ import java.util.stream.Stream;
 record StaleFiles(JoinRun run, ClusterConnection server) {
     private static final String WRITE =
             PackagedText.read(StaleFiles.class, "write-instance-file.sh");
-    private static final String REMOVE =
-            PackagedText.read(StaleFiles.class, "remove-instance-files.sh");
+
+    /// The exit status of that script at another instance of the same name.
+    private static final int NAMESAKE = 3;
 
     /// Scans a pool that the server knows, and mends one file after the other until that succeeds.
     ///
@@ -46,10 +44,11 @@ record StaleFiles(JoinRun run, ClusterConnection server) {
                 var stale = RecoveryScan.staleInstance(failure).orElseThrow(() -> failure);
                 if (!mended.add(stale) || !write(pool, stale)) {
                     throw new FailedException(
-                            Topic.of("pool", pool)
-                                    .obstacle("staleFile", pool, stale.title(), failure.reason())
-                                    .remark()
-                                    .sentences());
+                            Phrase.of(
+                                    "joining.run.stillStale",
+                                    stale.title(),
+                                    failure.reason(),
+                                    Phrase.of("joining.leaveOut", stale.title())));
                 }
             }
         }
@@ -64,18 +63,17 @@ record StaleFiles(JoinRun run, ClusterConnection server) {
         }
     }
 
-    /// Returns false if the cluster does not tell the instance's records.
+    /// Returns false if the cluster does not tell the instance's records, or there is no way to its
+    /// file.
     private boolean write(String pool, InstanceKey key) {
+        var item = run.intent().records().instance(key, pool);
         var content =
-                run.intent()
-                        .records()
-                        .instance(key, pool)
-                        .flatMap(item ->
-                                InstanceFile.compose(
-                                        run.sources().connection().api(),
-                                        run.cluster(),
-                                        run.name(),
-                                        item));
+                item.flatMap(found ->
+                        InstanceFile.compose(
+                                run.sources().connection().api(),
+                                run.cluster(),
+                                run.name(),
+                                found));
         if (content.isEmpty()) {
             return false;
         }
@@ -85,36 +83,31 @@ record StaleFiles(JoinRun run, ClusterConnection server) {
                         ? "virtual-machines/"
                         : "containers/";
         var prefix = key.project().equals(Project.DEFAULT) ? "" : key.project() + "_";
-        onHost(
-                        WRITE,
-                        pool,
+        var arguments =
+                List.of(
                         own.driver(),
-                        PoolSources.source(own.config()),
+                        own.config()
+                                .getOrDefault("zfs.pool_name", PoolSources.source(own.config())),
                         kind + prefix + key.name(),
-                        content.get())
-                .ifPresent(reason -> {
+                        key.name(),
+                        item.orElseThrow().uuid(),
+                        content.get());
+        return switch (HostShell.ofServer(run.sources().hostSettings(), server, run.name())
+                .run(WRITE, arguments)) {
+            case HostReply.Succeeded _ -> true;
+            case HostReply.Exited exited when exited.exitCode() == NAMESAKE ->
                     throw new FailedException(
-                            Phrase.of("joining.run.notMended", key.title(), reason));
-                });
-        return true;
-    }
-
-    /// Removes the files that stand in for those in a pool's volumes, once the cluster has the
-    /// records. A later recovery would take them for current. Returns why that has failed.
-    Optional<Phrase> removeStandIns(String pool) {
-        return onHost(REMOVE, pool, InstanceFile.FIRST_LINE);
-    }
-
-    /// Runs a script with the state directory and the other arguments; returns why it has failed.
-    private Optional<Phrase> onHost(String script, String... arguments) {
-        var shell = HostShell.ofServer(run.sources().hostSettings(), server, run.name());
-        var directory = shell.view(List.of(), List.of()).directory();
-        if (directory.isEmpty()) {
-            return shell.failure().or(() -> Optional.of(Phrase.of("diagnosis.host.noAccess")));
-        }
-        var all = Stream.concat(directory.stream(), Stream.of(arguments)).toList();
-        return shell.run(script, all) instanceof HostReply.Failure failure
-                ? Optional.of(failure.summary())
-                : Optional.empty();
+                            Phrase.of(
+                                    "joining.run.otherInstance",
+                                    key.title(),
+                                    Phrase.of("joining.run.otherInstance.beforeJoin")));
+            case HostReply.Failure failure ->
+                    throw new FailedException(
+                            Phrase.of(
+                                    "joining.run.stillStale",
+                                    key.title(),
+                                    failure.summary(),
+                                    Phrase.of("joining.leaveOut", key.title())));
+        };
     }
 }

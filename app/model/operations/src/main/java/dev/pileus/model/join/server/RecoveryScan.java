@@ -32,9 +32,11 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
 
     private static final Pattern MISMATCH =
             Pattern.compile("Instance \"([^\"]+)\" in project \"([^\"]+)\" has ");
+
+    /// Matches the name of a volume, which LXD gives for an empty file and Incus for a damaged one.
     private static final Pattern UNPARSED =
             Pattern.compile(
-                    "Failed parsing backup file \"[^\"]*/(?:([^/]+)_)?([^/_]+)/backup\\.yaml\"");
+                    "(?:Instance on volume \"|Failed parsing backup file \"[^\"]*/(?=[^/\"]+/backup))(?:([^/\"]+)_)?([^/_\"]+)(?:/backup\\.yaml)?\"");
 
     /// An instance, custom volume or bucket on a disk.
     ///
@@ -149,6 +151,11 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
                         new InstanceKey(
                                 Objects.requireNonNullElse(file.group(1), Project.DEFAULT),
                                 file.group(2)));
+    }
+
+    /// Returns whether a scan has given up at a `backup.yaml`, which current LXD does not name.
+    public static boolean concernsInstanceFile(ClientException failure) {
+        return failure.reason().contains("Failed parsing backup.yaml");
     }
 
     /// Names a pool that the server knows.

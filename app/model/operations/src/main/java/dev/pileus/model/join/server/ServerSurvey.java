@@ -133,6 +133,11 @@ public record ServerSurvey(
                         .isPresent();
     }
 
+    /// Returns whether the server listens on a wildcard that covers an address.
+    public boolean listensOnAllAddresses(HostAddress address) {
+        return specific(setting(API_ADDRESS)).isEmpty() && covers(setting(API_ADDRESS), address);
+    }
+
     /// Returns whether a listener on `listening`, which may be a wildcard, accepts connections to
     /// an address.
     public static boolean covers(String listening, HostAddress address) {

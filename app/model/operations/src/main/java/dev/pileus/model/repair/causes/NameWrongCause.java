@@ -24,7 +24,11 @@ final class NameWrongCause implements OutageCause {
         if (member.isUp() || member.port().answers() || name.isEmpty()) {
             return Optional.empty();
         }
+        // A daemon that listens on all addresses works whatever its name means there.
         return member.state()
+                .filter(state ->
+                        state.pid().isPresent()
+                                && state.listenersAt(member.address().orElseThrow()).isEmpty())
                 .map(HostState::resolved)
                 .filter(meant ->
                         meant.stream().allMatch(InetAddress::isLoopbackAddress)

@@ -85,11 +85,7 @@ public record MemberDiagnosis(MemberReading reading, List<OutageFinding> finding
 
     /// Returns whether the cause is one that only the log can explain further.
     public boolean needsLog() {
-        return Stream.of(
-                        OutageCauses.UNKNOWN,
-                        OutageCauses.DAEMON_STOPPED,
-                        OutageCauses.START_FAILS,
-                        OutageCauses.NOT_LISTENING)
+        return Stream.of(OutageCauses.UNKNOWN, OutageCauses.START_FAILS, OutageCauses.NOT_LISTENING)
                 .anyMatch(this::has);
     }
 

@@ -15,9 +15,15 @@ case $address in '['*) ;; *[!0-9.:]*)
 esac
 
 # Without its disk, a daemon begins anew in the empty mount point.
+mount_points=$(
+    exec 2>/dev/null
+    findmnt --fstab -lno TARGET
+    [ ! -d /sys/module/zfs ] || timeout 3 zfs list -H -o canmount,mountpoint | sed -n 's/^on\t//p'
+    sed -n 's/^Where=//p' /etc/systemd/system/*.mount
+)
 for candidate; do
     [ ! -L "$candidate" ] || [ -e "$candidate" ] || readlink "$candidate"
-    findmnt --fstab -lno TARGET 2>/dev/null | while IFS= read -r target; do
+    echo "$mount_points" | grep ^/ | while IFS= read -r target; do
         case $(readlink -m "$candidate/database")/ in "$target"/*) timeout 3 mountpoint -q "$target" || echo "$target" ;; esac
     done
 done | say unmounted

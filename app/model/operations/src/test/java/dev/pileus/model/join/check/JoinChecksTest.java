@@ -162,6 +162,22 @@ class JoinChecksTest {
     }
 
     @Test
+    void aLoopbackNameDoesNoHarmToAServerThatListensEverywhere() {
+        var server =
+                JoinScene.server(
+                        true, Map.of("core.https_address", ":8443"), "resolved host4 127.0.1.1");
+        var checks = new AddressChecks(CLUSTER, server, HostAddress.parse("host4"));
+
+        assertThat(
+                        checks.name(
+                                        server.host(),
+                                        "m1",
+                                        new HostView("pileus:resolved host4 10.0.0.4"))
+                                .level())
+                .isEqualTo(JoinCheck.Level.FINE);
+    }
+
+    @Test
     void aStaleCopyOfAnotherMembersInstanceIsAnObstacle() {
         var web = JoinScene.guest("web", "data");
         var cluster = CLUSTER.withInstances(List.of(web.on("m1").instance()));
