@@ -158,7 +158,7 @@ final class PlantedOutages {
                 "srv-b CERTIFICATE_EXPIRED",
                 "srv-c CERTIFICATE_EXPIRED");
 
-        if (daemon == BareDaemon.LXD) {
+        if (daemon == BareDaemon.LXD || a.incus("--version").output().startsWith("6.0.")) {
             drill.poll(answer -> !answer.path("ways_out").isEmpty());
             drill.take(WayOut.Kind.CERTIFICATE);
         } else {

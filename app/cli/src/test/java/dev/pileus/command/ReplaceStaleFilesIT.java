@@ -59,9 +59,10 @@ class ReplaceStaleFilesIT {
         site.cluster().reinstall("m2");
         site.cluster().awaitStatus("m2", MemberStatus.OFFLINE);
         var containers = Path.of(site.folder("m2"), "containers");
-        Files.writeString(containers.resolve("team_cut/backup.yaml"), "");
-        Files.writeString(
-                Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), "");
+        // LXD 6 does not name an empty file, and so gets what its refusal advises.
+        var damaged = isCurrentLxd(site) ? "note: damaged" : "";
+        Files.writeString(containers.resolve("team_cut/backup.yaml"), damaged);
+        Files.writeString(Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), damaged);
         Files.delete(share);
 
         var request = "replace m2 --server " + site.socket("m2");
@@ -77,7 +78,9 @@ class ReplaceStaleFilesIT {
 
         // A run that has failed at its first step is simply applied again.
         assertThat(failsAtFirstStep(site)).contains("Another console is joining");
-        stopsAtANamesake(site, containers.resolve("db/backup.yaml"));
+        assertThat(failsAtFirstStep(site)).contains("Another console is joining");
+        stopsAtANamesake(site, request, containers.resolve("db/backup.yaml"));
+        site.plan(0, request);
         site.apply(0);
 
         assertThat(settings(site)).isEqualTo(before);
@@ -99,15 +102,20 @@ class ReplaceStaleFilesIT {
     }
 
     /// Makes `db` look like another server's instance, whose pool had another name.
-    private static void stopsAtANamesake(JoinSite site, Path file) throws IOException {
+    private static void stopsAtANamesake(JoinSite site, String request, Path file) throws IOException {
         var own = Files.readString(file);
         var foreign =
                 own.replaceAll("volatile.uuid: .*", "volatile.uuid: other")
                         .replace("name: files", "name: theirs");
         Files.writeString(file, foreign);
+        site.plan(0, request);
         assertThat(site.apply(1)).contains("another instance named db");
         assertThat(file).hasContent(foreign);
         Files.writeString(file, own);
+    }
+
+    private static boolean isCurrentLxd(JoinSite site) {
+        return site.cluster().hasExtension("storage_source_recover");
     }
 
     private static String failsAtFirstStep(JoinSite site) {
@@ -143,7 +151,7 @@ class ReplaceStaleFilesIT {
         site.client("config set original user.edited=yes");
         // LXD 6 takes a copy for its original, and so needs one whose file it has rewritten.
         site.client("copy original spare --target m2");
-        if (site.cluster().hasExtension("storage_source_recover")) {
+        if (isCurrentLxd(site)) {
             site.client("config set spare user.rewritten=yes");
         }
         site.client("project create team -c features.images=false -c features.profiles=false");

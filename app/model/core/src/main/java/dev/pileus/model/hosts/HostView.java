@@ -57,7 +57,7 @@ public record HostView(String output) {
     public enum Need {
         DNSMASQ,
         IPV6,
-        /// A line for root in `/etc/subuid`.
+        /// 65,536 IDs for root in `/etc/subuid` and `/etc/subgid`.
         ID_RANGE,
         /// 64 MiB on the file system of the database.
         ROOM
@@ -172,6 +172,11 @@ public record HostView(String output) {
     /// Returns whether a folder exists, and the daemon does not see it or cannot write to it.
     public boolean isUnwritable(String folder) {
         return all("unwritable").anyMatch(folder::equals);
+    }
+
+    /// Returns whether a path lies on a mount that forbids programs.
+    public boolean isNoexec(String path) {
+        return all("noexec").anyMatch(path::equals);
     }
 
     /// Returns what the name of a peer means on the host.

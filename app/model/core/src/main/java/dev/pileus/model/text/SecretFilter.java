@@ -54,7 +54,7 @@ public final class SecretFilter {
     private static final Pattern URL_PATH =
             Pattern.compile("(https?://[^\\s/?#\"]+)[/?#][^\\s\"]+");
     private static final Pattern QUERY = Pattern.compile("\\?[^\\s\"]*=[^\\s\"]*");
-    private static final Pattern VARIABLE = Pattern.compile("\\b([A-Z][A-Z0-9_]+=)\\S+");
+    private static final Pattern VARIABLE = Pattern.compile("\\b(?!CN=)([A-Z][A-Z0-9_]+=)\\S+");
     private static final Pattern BLOB = Pattern.compile("[A-Za-z0-9+_=]{32,}");
     private static final Pattern DIGEST =
             Pattern.compile("(?<![0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])");

@@ -34,9 +34,11 @@ done
 has_program() { daemon_variable PATH | tr : '\n' | { while read -r folder; do [ ! -x "/proc/$pid/root$folder/$1" ] || exit 0; done; exit 1; }; }
 has_program dnsmasq || echo DNSMASQ | say lacks
 [ -e "/proc/$pid/net/if_inet6" ] || echo IPV6 | say lacks
-if has_program newuidmap && [ -e "/proc/$pid/root/etc/subuid" ] && ! grep -q '^\(root\|0\):' "/proc/$pid/root/etc/subuid"; then
-    echo ID_RANGE | say lacks
-fi
+for file in "/proc/$pid/root/etc/subuid" "/proc/$pid/root/etc/subgid"; do
+    if has_program newuidmap && [ -e "$file" ] && ! awk -F: '$1 ~ /^(root|0)$/ && $3 >= 65536 { found = 1 } END { exit !found }' "$file"; then
+        echo ID_RANGE | say lacks
+    fi
+done
 [ "$(df -Pk database | awk 'NR == 2 { print $4 }')" -ge 65536 ] || echo ROOM | say lacks
 
 # Runs a tool of ZFS, unless that would load the kernel module. A snap has the tools only in its own mount namespace.
@@ -166,6 +168,9 @@ daemon_writes() {
 for path; do
     printf 'pileus:path %s %s\n' "$(path_state "$path")" "$path"
     case $path in /*) [ ! -d "$path" ] || daemon_writes "$path" || printf 'pileus:unwritable %s\n' "$path" ;; esac
+    mounted=$path
+    [ -e "$mounted" ] || mounted=${path%/*}
+    case ,$(findmnt -no OPTIONS -T "$mounted" 2>/dev/null | tail -n 1), in *,noexec,*) printf 'pileus:noexec %s\n' "$path" ;; esac
 done 3>&1
 
 for peer in $peers; do

@@ -27,6 +27,7 @@ class LogFilterTest {
                 "ssh fails: root@m1: Permission denied (publickey,password).",
                 "Started Pileus 0.6.0-SNAPSHOT+1a2b3c4d-5e6f7a8b, Linux 6.6.87.2-microsoft-standard-WSL2",
                 "Error: failed to load TLS certificate: tls: private key does not match public key",
+                "Invalid client certificate CN=root@m2,O=Linux Containers from 192.0.2.2",
                 "接続できません。"
             })
     void keepsFramesAndTheLinesOfCauses(String line) {

@@ -57,6 +57,10 @@ public record PoolChecks(
         if (PoolSources.wipes(own(pool)) && (shared || former.isPresent())) {
             return refused(pool, "noWipe", "");
         }
+        var place = PoolSources.place(pool, PoolSources.source(own(pool)));
+        if (pool.driver().equals("dir") && server.host().isNoexec(place)) {
+            return refused(pool, "noexec", place.startsWith("/") ? place : server.host().directory().orElseThrow());
+        }
         var present = server.image().definitions().pool(pool.name());
         if (present.isPresent()) {
             return present(pool, present.get());

@@ -45,7 +45,7 @@ record JoinCleanup(JoinRun run, ServerApi server) {
             var additions = run.journal().read().map(JoinJournal.Entry::additions);
             if (additions.isPresent()) {
                 inCluster();
-                told.add(Phrase.of("joining.cleanup.done"));
+                told.add(Phrase.of(isTrusted() ? "joining.cleanup.trusted" : "joining.cleanup.done"));
                 told.addAll(onServer(additions.get()));
             }
             told.addAll(unstarted);
@@ -87,10 +87,8 @@ record JoinCleanup(JoinRun run, ServerApi server) {
             return;
         }
         cluster.joinTokens().revoke(run.name());
-        var certificate = run.intent().target().server().certificate();
-        if (JoinPlacement.certificates(cluster.certificates().list(), run.name())
-                .anyMatch(trusted -> trusted.fingerprint().equals(certificate))) {
-            cluster.certificates().delete(certificate);
+        if (isTrusted()) {
+            distrust(cluster);
         }
         if (Capabilities.of(run.cluster().server()).cluster().hidesPendingMembers()
                 && run.listed().isEmpty()) {
@@ -98,6 +96,22 @@ record JoinCleanup(JoinRun run, ServerApi server) {
                 cluster.members().removePending(run.name());
             } catch (ClientException none) {
                 LOG.debug("No pending member was removed: {}", none.getMessage());
+            }
+        }
+    }
+
+    private boolean isTrusted() {
+        return JoinPlacement.certificates(run.sources().connection().api().certificates().list(), run.name())
+                .anyMatch(trusted -> trusted.fingerprint().equals(run.intent().target().server().certificate()));
+    }
+
+    /// LXD refuses this from 6.4 on. The next attempt then joins with the certificate that is there.
+    private void distrust(ServerApi cluster) {
+        try {
+            cluster.certificates().delete(run.intent().target().server().certificate());
+        } catch (ClientException refusal) {
+            if (!refusal.isBadRequest()) {
+                throw refusal;
             }
         }
     }

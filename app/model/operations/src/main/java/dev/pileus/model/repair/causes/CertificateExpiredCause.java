@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /// The cluster certificate has expired. Some servers go on regardless, so it is a cause only where
 /// an error says so, and otherwise a warning.
 final class CertificateExpiredCause implements OutageCause {
-    private static final Pattern LOGGED = Pattern.compile("certificate has expired");
+    /// Incus 6.0.4 logs only that the other members refuse its certificate.
+    private static final Pattern LOGGED = Pattern.compile("certificate has expired|remote error: tls: bad certificate");
 
     @Override
     public String code() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.causes;
 
+import dev.pileus.model.text.LogFilter;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
@@ -11,9 +12,8 @@ import java.util.regex.Pattern;
 final class StartFailsCause implements OutageCause {
     static final Pattern ERROR =
             Pattern.compile("^(Error|pileus|panic): |error while loading shared libraries");
-    private static final Pattern KEY_PAIR = Pattern.compile("(?i)load (cluster )?TLS certificate");
-
-    @Override
+    
+@Override
     public String code() {
         return "START_FAILS";
     }
@@ -39,22 +39,27 @@ final class StartFailsCause implements OutageCause {
                             .withNext(Phrase.of("diagnosis.start.masked", member.name()))
                             .withCommand("systemctl unmask " + unit.name()));
         }
+        var state = member.state().orElseThrow();
         var error = member.fatal(ERROR);
         if (!unit.failedAtStart() && !(unit.followsFailure() && error.isPresent())) {
             return Optional.empty();
         }
+        // A disk that is still full has its own cause, so this one has been mended since.
+        if (error.filter(line -> DiskFullCause.LOGGED.matcher(line.text()).find()).isPresent() && state.space().isPresent()) {
+            return Optional.empty();
+        }
+        if (error.isEmpty() && state.managerError().isPresent()) {
+            return Optional.of(
+                    found(member, Phrase.of("diagnosis.evidence.manager", LogFilter.text(state.managerError().get())))
+                            .withNext(Phrase.of("diagnosis.start.unit", member.name()))
+                            .withCommand("systemctl cat " + unit.name()));
+        }
         var finding =
-                found(
-                        member,
-                        error.map(line -> EvidenceTexts.logged(member, line))
-                                .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
+                found(member, error.map(line -> EvidenceTexts.logged(member, line))
+                        .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
         return Optional.of(
-                member.fatal(KEY_PAIR).isPresent()
-                        ? finding.withNext(
-                                Phrase.of(
-                                        "diagnosis.start.keyPair",
-                                        member.name(),
-                                        member.state().orElseThrow().directory()))
-                        : finding);
+                state.brokenPair()
+                        .map(pair -> finding.withNext(Phrase.of("diagnosis.start.pair." + pair, member.name(), state.directory())))
+                        .orElse(finding));
     }
 }

@@ -18,7 +18,8 @@ import java.util.Set;
 /// @param restarted whether systemd has made that start by itself, after a failure
 /// @param exitStatus the exit code or signal of its main process; `0` if it runs, or has ended in
 ///   order
-/// @param failedAtStart whether the main process has exited with an error soon after its start
+/// @param failedAtStart whether the main process could not be started, or has exited with an error
+///   soon after its start
 public record DaemonUnit(
         String name,
         String state,
@@ -72,6 +73,10 @@ public record DaemonUnit(
                 Long.parseLong(values.getOrDefault("ExecMainExitTimestampMonotonic", "0"))
                         - Long.parseLong(
                                 values.getOrDefault("ExecMainStartTimestampMonotonic", "0"));
+        // With this result, systemd could not even prepare the process.
+        if ("resources".equals(values.get("Result"))) {
+            return true;
+        }
         return EXITED.equals(values.get("ExecMainCode"))
                 && !ORDERLY.contains(values.getOrDefault("ExecMainStatus", "0"))
                 && Duration.of(microseconds, ChronoUnit.MICROS).compareTo(START_TIME) < 0;

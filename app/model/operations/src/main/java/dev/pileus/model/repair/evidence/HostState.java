@@ -150,6 +150,17 @@ public final class HostState implements HostReading {
         return all("local").contains("UNREADABLE");
     }
 
+    /// Returns the latest words of systemd about what it could not do for the daemon's unit.
+    public Optional<String> managerError() {
+        return all("manager").stream().findFirst();
+    }
+
+    /// Returns `server` or `cluster` if that certificate and its key do not belong together. That
+    /// takes `openssl` on the host.
+    public Optional<String> brokenPair() {
+        return all("badpair").stream().findFirst();
+    }
+
     /// Returns the parts of the Raft log that the daemon has set aside as damaged.
     public List<String> corruptFiles() {
         return all("corrupt");

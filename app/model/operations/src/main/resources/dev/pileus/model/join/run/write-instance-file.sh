@@ -10,7 +10,7 @@ write=$(
 cd "$1"
 if [ -e backup.yaml ]; then
     old=$(sed -En '/^(container|instance):/,/^[a-z]/p' backup.yaml)
-    if echo "$old" | grep -qxE " {2,4}name: \"?$2\"?" && echo "$old" | grep -qF volatile.uuid: && ! echo "$old" | grep -qF "$3"; then
+    if echo "$old" | grep -qxE " {2,4}name: \"?$2\"?" && echo "$old" | grep -qF volatile.uuid: && ! echo "$old" | grep -qF "volatile.uuid: $3"; then
         exit 3
     fi
     [ -e backup.yaml.stale ] || cp -p backup.yaml backup.yaml.stale

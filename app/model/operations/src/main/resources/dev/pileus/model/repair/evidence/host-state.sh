@@ -80,6 +80,9 @@ done | say readonly
 timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener
 for name in server cluster; do
     sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' $name.crt 2>/dev/null | head -n 200 | say $name
+    if command -v openssl >/dev/null && [ -e $name.crt ]; then
+        [ "$(openssl x509 -noout -pubkey -in $name.crt 2>&1)" = "$(openssl pkey -pubout -in $name.key 2>&1)" ] || echo $name | say badpair
+    fi
 done
 
 unit=
@@ -92,8 +95,9 @@ for known in $units; do
     fi
 done
 if [ -n "$unit" ]; then
-    timeout 3 systemctl show -p Id,LoadState,ActiveState,SubState,MainPID,InvocationID,NRestarts,ExecMainCode,ExecMainStatus \
+    timeout 3 systemctl show -p Id,LoadState,ActiveState,SubState,MainPID,InvocationID,NRestarts,Result,ExecMainCode,ExecMainStatus \
         -p ExecMainStartTimestampMonotonic,ExecMainExitTimestampMonotonic "$unit" | say unit
+    timeout 3 journalctl -q -n 20 -o cat "UNIT=$unit" | grep -E "^$unit: Failed (to|at step) " | grep -v 'Failed to run\|Failed to spawn' | tail -n 1 | say manager
     # The bridges' dnsmasq belongs to the unit, and logs every lease.
     timeout 6 journalctl -q -n 2000 -o json --output-fields=MESSAGE,_SYSTEMD_INVOCATION_ID,_COMM "_SYSTEMD_UNIT=$unit" |
         grep -vF '"_COMM":"dnsmasq"' | tail -n 200 | say journal

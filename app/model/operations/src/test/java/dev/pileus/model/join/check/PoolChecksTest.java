@@ -320,6 +320,13 @@ class PoolChecksTest {
                 .startsWith("OBSTACLE The server has a zpool data already");
     }
 
+    @Test
+    void refusesAFolderInWhichNoProgramMayRun() {
+        var setup = check("dir", Optional.empty(), Map.of(), "noexec storage-pools/data");
+
+        assertThat(JoinScene.text(setup.check())).startsWith("OBSTACLE /var/lib/incus is mounted with noexec");
+    }
+
     private static Map<String, String> wiping(String source) {
         return Map.of("pool:data:source", source, "pool:data:source.wipe", "true");
     }
