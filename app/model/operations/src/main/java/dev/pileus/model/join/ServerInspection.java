@@ -43,6 +43,8 @@ record ServerInspection(
         Optional<MemberRecords> former,
         HostPaths needed) {
 
+    private static final int MOST_OTHERS = 6;
+
     ServerReview read(ClusterConnection opened, ClusterImage image) {
         var target = request.target();
         var usual =
@@ -174,7 +176,24 @@ record ServerInspection(
         }
         found.add(checks.inbound(contact(), seen));
         withoutShell(member, contact()).ifPresent(found::add);
+        found.addAll(Reads.each(otherDatabaseMembers(), other -> inbound(checks, other).stream()));
         return found;
+    }
+
+    /// A firewall may let in some members only, and those with the database need the way most.
+    private List<String> otherDatabaseMembers() {
+        return cluster.members().stream()
+                .filter(other -> other.answers() && other.member().database() && !other.name().equals(contact()))
+                .map(MemberImage::name)
+                .limit(MOST_OTHERS)
+                .toList();
+    }
+
+    /// Returns an obstacle if a member's host was read, and does not reach the server.
+    private Optional<JoinCheck> inbound(AddressChecks checks, String member) {
+        return Reads.attempt(() -> HostShell.ofMember(sources.connection(), sources.hostSettings(), cluster, member))
+                .map(shell -> checks.inbound(member, shell.view(List.of(checks.address()), List.of())))
+                .filter(JoinCheck::isObstacle);
     }
 
     private String contact() {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// The daemon has given up during its latest start, so another start alone would not help.
 final class StartFailsCause implements OutageCause {
     static final Pattern ERROR =
-            Pattern.compile("^(Error|pileus|panic): |error while loading shared libraries");
+            Pattern.compile("^(Error|pileus|panic|fatal error): |^runtime(/cgo)?: .*failed|error while loading shared libraries");
     
 @Override
     public String code() {
