@@ -38,6 +38,8 @@ class JoinHostIT {
             "import signal, socket; s = socket.create_server(('', 53)); signal.pause()";
 
     @TempDir Path home;
+
+    @SuppressWarnings("NullAway.Init") // Each test starts its own kind of cluster.
     private JoinSite site;
 
     @Test

@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +20,7 @@ import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -165,7 +165,11 @@ class JoinWithInstancesIT {
                 assertThat(site.clientAt("lone", "exec web -- busybox cat /data/note"))
                         .isEqualTo("kept");
             }
-            assertThat(site.trust()).isEqualTo(failure.contains("still trusts the server") ? List.of("lone", "m1") : List.of("m1"));
+            assertThat(site.trust())
+                    .isEqualTo(
+                            failure.contains("still trusts the server")
+                                    ? List.of("lone", "m1")
+                                    : List.of("m1"));
             assertThat(site.clientAt("lone", "profile list -f csv")).doesNotContain("pileus");
 
             site.client("profile unset default security.privileged --project team");

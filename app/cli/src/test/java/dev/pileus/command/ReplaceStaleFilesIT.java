@@ -62,7 +62,8 @@ class ReplaceStaleFilesIT {
         // LXD 6 does not name an empty file, and so gets what its refusal advises.
         var damaged = isCurrentLxd(site) ? "note: damaged" : "";
         Files.writeString(containers.resolve("team_cut/backup.yaml"), damaged);
-        Files.writeString(Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), damaged);
+        Files.writeString(
+                Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), damaged);
         Files.delete(share);
 
         var request = "replace m2 --server " + site.socket("m2");
@@ -102,11 +103,12 @@ class ReplaceStaleFilesIT {
     }
 
     /// Makes `db` look like another server's instance, whose pool had another name.
-    private static void stopsAtANamesake(JoinSite site, String request, Path file) throws IOException {
+    private static void stopsAtANamesake(JoinSite site, String request, Path file)
+            throws IOException {
         var own = Files.readString(file);
         var foreign =
                 own.replaceAll("volatile.uuid: .*", "volatile.uuid: other")
-                        .replace("name: files", "name: theirs");
+                        .replace(": files", ": theirs");
         Files.writeString(file, foreign);
         site.plan(0, request);
         assertThat(site.apply(1)).contains("another instance named db");

@@ -183,7 +183,10 @@ record ServerInspection(
     /// A firewall may let in some members only, and those with the database need the way most.
     private List<String> otherDatabaseMembers() {
         return cluster.members().stream()
-                .filter(other -> other.answers() && other.member().database() && !other.name().equals(contact()))
+                .filter(other ->
+                        other.answers()
+                                && other.member().database()
+                                && !other.name().equals(contact()))
                 .map(MemberImage::name)
                 .limit(MOST_OTHERS)
                 .toList();
@@ -191,8 +194,11 @@ record ServerInspection(
 
     /// Returns an obstacle if a member's host was read, and does not reach the server.
     private Optional<JoinCheck> inbound(AddressChecks checks, String member) {
-        return Reads.attempt(() -> HostShell.ofMember(sources.connection(), sources.hostSettings(), cluster, member))
-                .map(shell -> checks.inbound(member, shell.view(List.of(checks.address()), List.of())))
+        return Reads.attempt(() ->
+                        HostShell.ofMember(
+                                sources.connection(), sources.hostSettings(), cluster, member))
+                .map(shell ->
+                        checks.inbound(member, shell.view(List.of(checks.address()), List.of())))
                 .filter(JoinCheck::isObstacle);
     }
 

@@ -59,7 +59,10 @@ public record PoolChecks(
         }
         var place = PoolSources.place(pool, PoolSources.source(own(pool)));
         if (pool.driver().equals("dir") && server.host().isNoexec(place)) {
-            return refused(pool, "noexec", place.startsWith("/") ? place : server.host().directory().orElseThrow());
+            return refused(
+                    pool,
+                    "noexec",
+                    place.startsWith("/") ? place : server.host().directory().orElseThrow());
         }
         var present = server.image().definitions().pool(pool.name());
         if (present.isPresent()) {

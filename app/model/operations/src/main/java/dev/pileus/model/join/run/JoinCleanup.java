@@ -45,7 +45,9 @@ record JoinCleanup(JoinRun run, ServerApi server) {
             var additions = run.journal().read().map(JoinJournal.Entry::additions);
             if (additions.isPresent()) {
                 inCluster();
-                told.add(Phrase.of(isTrusted() ? "joining.cleanup.trusted" : "joining.cleanup.done"));
+                told.add(
+                        Phrase.of(
+                                isTrusted() ? "joining.cleanup.trusted" : "joining.cleanup.done"));
                 told.addAll(onServer(additions.get()));
             }
             told.addAll(unstarted);
@@ -101,11 +103,14 @@ record JoinCleanup(JoinRun run, ServerApi server) {
     }
 
     private boolean isTrusted() {
-        return JoinPlacement.certificates(run.sources().connection().api().certificates().list(), run.name())
-                .anyMatch(trusted -> trusted.fingerprint().equals(run.intent().target().server().certificate()));
+        return JoinPlacement.certificates(
+                        run.sources().connection().api().certificates().list(), run.name())
+                .anyMatch(trusted ->
+                        trusted.fingerprint().equals(run.intent().target().server().certificate()));
     }
 
-    /// LXD refuses this from 6.4 on. The next attempt then joins with the certificate that is there.
+    /// LXD refuses this from 6.4 on. The next attempt then joins with the certificate that is
+    /// there.
     private void distrust(ServerApi cluster) {
         try {
             cluster.certificates().delete(run.intent().target().server().certificate());

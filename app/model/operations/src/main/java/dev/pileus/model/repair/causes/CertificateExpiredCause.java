@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /// an error says so, and otherwise a warning.
 final class CertificateExpiredCause implements OutageCause {
     /// Incus 6.0.4 logs only that the other members refuse its certificate.
-    private static final Pattern LOGGED = Pattern.compile("certificate has expired|remote error: tls: bad certificate");
+    private static final Pattern LOGGED =
+            Pattern.compile("certificate has expired|remote error: tls: bad certificate");
 
     @Override
     public String code() {

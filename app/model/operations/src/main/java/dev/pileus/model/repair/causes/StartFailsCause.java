@@ -1,9 +1,9 @@
 package dev.pileus.model.repair.causes;
 
-import dev.pileus.model.text.LogFilter;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.text.LogFilter;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
 /// The daemon has given up during its latest start, so another start alone would not help.
 final class StartFailsCause implements OutageCause {
     static final Pattern ERROR =
-            Pattern.compile("^(Error|pileus|panic|fatal error): |^runtime(/cgo)?: .*failed|error while loading shared libraries");
-    
-@Override
+            Pattern.compile(
+                    "^(Error|pileus|panic|fatal error): |^runtime(/cgo)?: .*failed|error while loading shared libraries");
+
+    @Override
     public String code() {
         return "START_FAILS";
     }
@@ -45,21 +46,33 @@ final class StartFailsCause implements OutageCause {
             return Optional.empty();
         }
         // A disk that is still full has its own cause, so this one has been mended since.
-        if (error.filter(line -> DiskFullCause.LOGGED.matcher(line.text()).find()).isPresent() && state.space().isPresent()) {
+        if (error.filter(line -> DiskFullCause.LOGGED.matcher(line.text()).find()).isPresent()
+                && state.space().isPresent()) {
             return Optional.empty();
         }
         if (error.isEmpty() && state.managerError().isPresent()) {
             return Optional.of(
-                    found(member, Phrase.of("diagnosis.evidence.manager", LogFilter.text(state.managerError().get())))
+                    found(
+                                    member,
+                                    Phrase.of(
+                                            "diagnosis.evidence.manager",
+                                            LogFilter.text(state.managerError().get())))
                             .withNext(Phrase.of("diagnosis.start.unit", member.name()))
                             .withCommand("systemctl cat " + unit.name()));
         }
         var finding =
-                found(member, error.map(line -> EvidenceTexts.logged(member, line))
-                        .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
+                found(
+                        member,
+                        error.map(line -> EvidenceTexts.logged(member, line))
+                                .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
         return Optional.of(
                 state.brokenPair()
-                        .map(pair -> finding.withNext(Phrase.of("diagnosis.start.pair." + pair, member.name(), state.directory())))
+                        .map(pair ->
+                                finding.withNext(
+                                        Phrase.of(
+                                                "diagnosis.start.pair." + pair,
+                                                member.name(),
+                                                state.directory())))
                         .orElse(finding));
     }
 }

@@ -324,7 +324,8 @@ class PoolChecksTest {
     void refusesAFolderInWhichNoProgramMayRun() {
         var setup = check("dir", Optional.empty(), Map.of(), "noexec storage-pools/data");
 
-        assertThat(JoinScene.text(setup.check())).startsWith("OBSTACLE /var/lib/incus is mounted with noexec");
+        assertThat(JoinScene.text(setup.check()))
+                .startsWith("OBSTACLE /var/lib/incus is mounted with noexec");
     }
 
     private static Map<String, String> wiping(String source) {

@@ -124,7 +124,11 @@ class HostFaultsTest {
 
     @Test
     void quotesSystemdIfItCouldNotPrepareTheProcess() {
-        scene.m3.stopped().host("unit Result=resources", "manager incus.service: Failed to load environment files");
+        scene.m3
+                .stopped()
+                .host(
+                        "unit Result=resources",
+                        "manager incus.service: Failed to load environment files");
 
         assertThat(scene.causes()).containsExactly("m3 START_FAILS");
         assertThat(nextStep()).contains("mend the unit");
@@ -134,24 +138,39 @@ class HostFaultsTest {
     void namesThePairThatIsBroken() {
         scene.m3.stopped().host("unit ExecMainCode=1", "unit ExecMainStatus=1", "badpair server");
 
-        assertThat(nextStep()).contains("server.crt and server.key", "Without a backup").doesNotContain("cluster.key");
+        assertThat(nextStep())
+                .contains("server.crt and server.key", "Without a backup")
+                .doesNotContain("cluster.key");
     }
 
     @Test
     void recommendsAStartOnceAFullDiskHasRoomAgain() {
-        scene.m3.stopped().host("unit ExecMainCode=1", "unit ExecMainStatus=1", "space 900000 4096 50 100").logged("now", 60, "Error: open: no space left on device");
+        scene.m3
+                .stopped()
+                .host("unit ExecMainCode=1", "unit ExecMainStatus=1", "space 900000 4096 50 100")
+                .logged("now", 60, "Error: open: no space left on device");
 
-        assertThat(WayOut.of(scene.diagnosis())).containsExactly(new WayOut(WayOut.Kind.START, List.of("m3"), true));
+        assertThat(WayOut.of(scene.diagnosis()))
+                .containsExactly(new WayOut(WayOut.Kind.START, List.of("m3"), true));
     }
 
     @Test
     void anExpiredCertificateIsTheCauseWhereMembersRefuseEachOther() {
         scene.hasLeader = false;
         for (var member : List.of(scene.m1, scene.m2, scene.m3)) {
-            member.port(State.ANSWERS).running().logged("now", 2, "http: TLS handshake error from 10.0.0.2:44094: remote error: tls: bad certificate").certificate = OutageScene.EXPIRED;
+            member.port(State.ANSWERS)
+                            .running()
+                            .logged(
+                                    "now",
+                                    2,
+                                    "http: TLS handshake error from 10.0.0.2:44094: remote error: tls: bad certificate")
+                            .certificate =
+                    OutageScene.EXPIRED;
         }
 
-        assertThat(WayOut.of(scene.diagnosis())).map(WayOut::kind).containsExactly(WayOut.Kind.CERTIFICATE);
+        assertThat(WayOut.of(scene.diagnosis()))
+                .map(WayOut::kind)
+                .containsExactly(WayOut.Kind.CERTIFICATE);
     }
 
     @Test
