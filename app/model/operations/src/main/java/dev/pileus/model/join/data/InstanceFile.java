@@ -171,10 +171,12 @@ public final class InstanceFile {
         return snapshots;
     }
 
-    private static ObjectNode volume(String name, String type, List<List<String>> settings) {
+    private ObjectNode volume(String name, String type, List<List<String>> settings) {
         return Json.mapper()
                 .createObjectNode()
                 .put("name", name)
+                .put("project", item.project())
+                .put("pool", item.pool())
                 .put("type", type)
                 .put("content_type", type.equals("container") ? "filesystem" : "block")
                 .putPOJO("config", config(settings));
