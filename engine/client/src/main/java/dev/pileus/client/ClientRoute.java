@@ -79,6 +79,11 @@ public final class ClientRoute {
         };
     }
 
+    /// Returns whether each connection to an endpoint takes a session on the ssh host.
+    boolean isSocketBySsh(Endpoint endpoint) {
+        return endpoint instanceof Endpoint.Unix && carries(endpoint);
+    }
+
     /// Returns whether a direct attempt is ruled out, since an address may mean another host here.
     /// That includes a SOCKS proxy on this computer, which is the end of a tunnel.
     public boolean isExclusive() {

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.client.route.SshTunnel;
 import dev.pileus.base.Deadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -90,7 +91,9 @@ final class Exchange<T> {
                                                 ? timeouts.patient(limit)
                                                 : timeouts)
                                 .build());
-        call.timeout().timeout(HttpClients.milliseconds(limit), TimeUnit.MILLISECONDS);
+        // A new session starts a shell on the host, which says nothing about the server's speed.
+        var allowed = wire.route().isSocketBySsh(endpoint) ? limit.plus(SshTunnel.SESSION_TIME) : limit;
+        call.timeout().timeout(HttpClients.milliseconds(allowed), TimeUnit.MILLISECONDS);
         var answer = new CompletableFuture<T>();
         call.enqueue(new Reader(answer));
         try {

@@ -64,7 +64,7 @@ final class Transport {
     /// waits for their operations never queue.
     private <T> T inTurn(
             Endpoint endpoint, ApiRequest request, Duration longestWait, Supplier<T> exchange) {
-        var tunnel = wire.route().tunnel().filter(_ -> endpoint instanceof Endpoint.Unix);
+        var tunnel = wire.route().tunnel().filter(_ -> wire.route().isSocketBySsh(endpoint));
         if (tunnel.isEmpty() || !request.isReading() || request.awaitsOperation()) {
             return exchange.get();
         }

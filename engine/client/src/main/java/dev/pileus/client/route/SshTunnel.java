@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// and otherwise a login of this tunnel's, which the next connection renews after it has ended.
 /// Windows' OpenSSH cannot share a login, so there each connection logs in. Thread-safe.
 public final class SshTunnel {
+    /// How long a busy host may take to start the relay to a socket.
+    public static final Duration SESSION_TIME = Duration.ofSeconds(20);
+
     private static final List<String> UNSHARED = List.of("-oControlPath=none");
 
     /// The pause after a rejected login, since repeated ones get an address banned.

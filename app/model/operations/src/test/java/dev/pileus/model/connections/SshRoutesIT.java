@@ -316,6 +316,17 @@ class SshRoutesIT {
     }
 
     @Test
+    void aSlowLoginShellIsNoSilentServer() throws IOException {
+        bastion.restart("ForceCommand sleep 3; sh -c \"$SSH_ORIGINAL_COMMAND\"");
+        var brief = Duration.ofSeconds(2);
+        try (var connection = opened(openSocket(cluster.socket("m1").toString()))) {
+            connection.api().reconnect();
+
+            assertThat(connection.api().within(new Timeouts(brief, brief, brief)).server().get().isTrusted()).isTrue();
+        }
+    }
+
+    @Test
     void namesTheGroupThatASocketNeeds() throws IOException {
         bastion.restart(
                 "ForceCommand setpriv --reuid 65534 --regid 65534 --clear-groups sh -c \"$SSH_ORIGINAL_COMMAND\"");
