@@ -1,7 +1,7 @@
 package dev.pileus.client;
 
-import dev.pileus.client.route.SshTunnel;
 import dev.pileus.base.Deadline;
+import dev.pileus.client.route.SshTunnel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -92,7 +92,8 @@ final class Exchange<T> {
                                                 : timeouts)
                                 .build());
         // A new session starts a shell on the host, which says nothing about the server's speed.
-        var allowed = wire.route().isSocketBySsh(endpoint) ? limit.plus(SshTunnel.SESSION_TIME) : limit;
+        var allowed =
+                wire.route().isSocketBySsh(endpoint) ? limit.plus(SshTunnel.SESSION_TIME) : limit;
         call.timeout().timeout(HttpClients.milliseconds(allowed), TimeUnit.MILLISECONDS);
         var answer = new CompletableFuture<T>();
         call.enqueue(new Reader(answer));

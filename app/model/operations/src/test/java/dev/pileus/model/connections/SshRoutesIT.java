@@ -322,7 +322,14 @@ class SshRoutesIT {
         try (var connection = opened(openSocket(cluster.socket("m1").toString()))) {
             connection.api().reconnect();
 
-            assertThat(connection.api().within(new Timeouts(brief, brief, brief)).server().get().isTrusted()).isTrue();
+            assertThat(
+                            connection
+                                    .api()
+                                    .within(new Timeouts(brief, brief, brief))
+                                    .server()
+                                    .get()
+                                    .isTrusted())
+                    .isTrue();
         }
     }
 

@@ -98,8 +98,8 @@ public final class ClusterCapabilities {
         };
     }
 
-    /// Returns whether a join carries the server's recent operations into the cluster's database, and
-    /// breaks off at one whose project has another ID there, as on LXD 6.10.
+    /// Returns whether a join carries the server's recent operations into the cluster's database,
+    /// and breaks off at one whose project has another ID there, as on LXD 6.10.
     public boolean keepsOperationsOnJoin() {
         return server.product() == Product.LXD;
     }

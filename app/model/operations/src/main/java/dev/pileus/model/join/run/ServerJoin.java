@@ -1,9 +1,9 @@
 package dev.pileus.model.join.run;
 
-import dev.pileus.client.Endpoint;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
@@ -111,8 +111,10 @@ public record ServerJoin(JoinRun run) implements Task, Expecting {
         run.journal().beginJoin(run.intent(), additions);
         JoinRun.SETTLING.run(
                 cleanup::inCluster, ClientException.class, ClientException::isOutcomeUnknown);
-        if (run.cluster().capabilities().cluster().keepsOperationsOnJoin() && server.firstEndpoint() instanceof Endpoint.Unix) {
-            new StandaloneSql(server).run(List.of("DELETE FROM operations WHERE project_id IS NOT NULL"));
+        if (run.cluster().capabilities().cluster().keepsOperationsOnJoin()
+                && server.firstEndpoint() instanceof Endpoint.Unix) {
+            new StandaloneSql(server)
+                    .run(List.of("DELETE FROM operations WHERE project_id IS NOT NULL"));
         }
         var contact = cluster.server().get().environment();
         var address = HostAddress.parse(cluster.members().get(contact.serverName()).value().url());
