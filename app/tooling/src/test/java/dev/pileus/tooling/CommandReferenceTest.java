@@ -101,7 +101,7 @@ class CommandReferenceTest {
         "pileus ch, check",
         "pileus check --format j, json junit",
         "pileus check --connect backup --fo, --format",
-        "pileus plan re, release remove replace restore",
+        "pileus plan re, release remove replace restart-daemon restore",
         "pileus plan evacuate m1 --mode st, stop stateful-stop",
         "pileus apply plan.yaml --a, --acknowledge --again",
         "pileus completion z, zsh",

@@ -28,6 +28,7 @@ class ReleaseCheckTest {
             eval "$BEHAVIOUR"
             END
             printf '#!/bin/sh\\nexit 1\\n' >.ci/install-guest-kernel
+            echo './pileus zfs' >.ci/check-zfs
             chmod +x pileus .ci/*
             echo target/ >.gitignore
             git init -q && git config user.name Test && git config user.email test@example.org
@@ -58,7 +59,8 @@ class ReleaseCheckTest {
                         "CI test --share 4/5",
                         "CI test --share 5/5",
                         "test --host",
-                        "test --windows");
+                        "test --windows",
+                        "zfs");
         assertThat(check("", "").exitCode()).isZero();
         assertThat(takeCalls()).isEmpty();
 
@@ -90,7 +92,7 @@ class ReleaseCheckTest {
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.output())
                 .contains("part2    FAILED", "windows  passed", "Still to pass: part2 host");
-        assertThat(takeCalls()).hasSize(8);
+        assertThat(takeCalls()).hasSize(9);
 
         assertThat(check("", "").exitCode()).isZero();
         assertThat(takeCalls()).containsExactly("CI test --share 2/5", "test --host");

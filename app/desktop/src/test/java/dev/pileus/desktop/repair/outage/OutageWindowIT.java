@@ -243,7 +243,9 @@ class OutageWindowIT {
 
     private static MemberReading read(MemberReading member) {
         return switch (member.name()) {
-            case "node3" -> member.with(port(PortReading.State.CLOSED)).with(new HostState(HOST));
+            case "node3" ->
+                    member.with(port(PortReading.State.CLOSED))
+                            .with(new HostState(HOST + "\n='cluster.https_address10.0.0.3:8443"));
             case "node5", "node6" ->
                     member.with(port(PortReading.State.SILENT))
                             .with(

@@ -151,6 +151,7 @@ class SupportReportTest {
     private static HostState host(String log) {
         return new HostState(
                 "pileus:product INCUS\npileus:directory /var/lib/incus\n"
+                        + "='cluster.https_address10.0.0.1:8443\n"
                         + log.replaceAll("(?m)^", "pileus:file "));
     }
 
