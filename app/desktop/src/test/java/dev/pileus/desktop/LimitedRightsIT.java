@@ -81,6 +81,7 @@ class LimitedRightsIT {
                             "cluster.diagnose",
                             "cluster.report",
                             "log.open",
+                            "member.log",
                             "cluster.repair");
         }
     }

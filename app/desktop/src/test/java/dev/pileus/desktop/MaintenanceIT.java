@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.base.Retry;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -193,6 +195,39 @@ class MaintenanceIT {
             assertThat(window.shows("#plan-dialog")).isFalse();
             assertThat(incus.client("cluster", "list", "-f", "csv")).isEqualTo(before);
         }
+    }
+
+    @Test
+    @RealIncus
+    @Slow
+    void showsTheMembersAndLetsAPlanWaitWhileTheInstancesTakeLong(IncusCluster incus)
+            throws Exception {
+        incus.tidy();
+        incus.launch("late", "m2");
+        var socket = settings.resolve("slow");
+        try (var slow = new GateProxy(socket, incus.socket("m1"));
+                var window = new LiveConsole(settings)) {
+            slow.rewriteAnswers(MaintenanceIT::delayListing);
+            window.connect(socket, _ -> true);
+            window.awaitSaid("Reading the instances…");
+
+            hold("#card-m2", window);
+            robot.moveTo(window.middleOf(TRAY));
+            robot.release(MouseButton.PRIMARY);
+            window.awaitSaid("Still reading the instances.");
+            window.photograph("plan-slow-server");
+            assertThat(FxThread.ask(() -> window.node("#plan-run").isDisabled())).isTrue();
+
+            window.awaitClickable("#plan-run");
+            assertThat(window.saidIn("#plan-dialog").toString()).contains("late");
+        }
+    }
+
+    private static String delayListing(String answer) {
+        if (answer.contains("\"metadata\":[{") && answer.contains("volatile.base_image")) {
+            Retry.pause(Duration.ofSeconds(30));
+        }
+        return answer;
     }
 
     /// Presses a card and begins to drag it.
