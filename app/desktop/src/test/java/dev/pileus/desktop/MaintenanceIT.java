@@ -101,6 +101,7 @@ class MaintenanceIT {
 
             Desktop.photograph(window.scene(), "plan-" + cluster.getClass().getSimpleName());
             assertThat(text("#plan-commands", window)).isEqualTo(command);
+            assertThat(window.cutTexts("#plan-dialog")).isEmpty();
             robot.clickOn("#plan-run");
             assertThat(window.shows("#plan-dialog")).isFalse();
             await("progress")
