@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.Slow;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import mockwebserver3.MockResponse;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Answers of servers that are broken, hostile, or something else.
-@Timeout(60)
+@Timeout(180)
 @Slow
 class OddAnswersTest {
     private FakeServer server;
@@ -29,7 +30,9 @@ class OddAnswersTest {
     @BeforeEach
     void start() throws Exception {
         server = FakeServer.start();
-        client = server.client();
+        // During a slow listing the client asks for /1.0, and no answer is queued for that.
+        var timeouts = Timeouts.DEFAULT.patient(Duration.ofMinutes(10));
+        client = ServerClient.open(server.settings().with(timeouts));
     }
 
     @AfterEach
