@@ -101,7 +101,9 @@ class MaintenanceIT {
 
             Desktop.photograph(window.scene(), "plan-" + cluster.getClass().getSimpleName());
             assertThat(text("#plan-commands", window)).isEqualTo(command);
+            window.click("#plan-unfold");
             assertThat(window.cutTexts("#plan-dialog")).isEmpty();
+            window.click("#plan-unfold");
             robot.clickOn("#plan-run");
             assertThat(window.shows("#plan-dialog")).isFalse();
             await("progress")
