@@ -48,6 +48,8 @@ class DaemonRestartIT {
             var planned = drill.pileus(home, "plan", "restart-daemon", host.name(), "-o", file);
             assertThat(planned.status()).as("%s", planned).isZero();
             assertThat(planned.out()).contains(statement, "The instances keep running");
+            // A frozen leader causes an election, whose end would change the saved plan.
+            assertThat(planned.out()).doesNotContain("no working leader");
         });
 
         var applied = drill.apply(file);
