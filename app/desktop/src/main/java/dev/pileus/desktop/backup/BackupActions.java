@@ -50,7 +50,7 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                 global(
                                 "backups.do.guide",
                                 this::isShown,
-                                () -> context.shell().showGuide("backups-window.md"))
+                                () -> context.shell().showGuide("backups.md"))
                         .on("F1"));
         context.offer(
                 Action.of(
