@@ -4,12 +4,14 @@ import dev.pileus.api.Json;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.StandardError;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.cluster.ClusterVerdicts;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.map.MapView;
-import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +114,7 @@ final class CaptureRun {
         }
         var capture = new Capture(console.shell(), cluster.map(), stage.getScene());
         var picture = options.shot().map(_ -> capture.picture());
-        var dump = options.dump().map(_ -> capture.dump());
+        var dump = options.dump().map(_ -> capture.dump(cluster.context().image()));
         tasks.start(
                 "write what the window shows",
                 lifetime,
@@ -172,9 +174,12 @@ final class CaptureRun {
         }
 
         /// Returns the map's content as JSON; call on the FX thread.
-        String dump() {
+        String dump(ClusterImage image) {
+            var now = shell.messages().get().moments().now();
             var pills =
-                    new MapDump.Pills(text(shell.quorum().get()), text(shell.certificate().get()));
+                    new MapDump.Pills(
+                            text(ClusterVerdicts.quorum(image)),
+                            text(ClusterVerdicts.certificate(image, now)));
             var shown =
                     map.dump(pills)
                             .orElseThrow(() -> new IllegalStateException("No cluster on the map"));
@@ -186,8 +191,8 @@ final class CaptureRun {
             Files.writeString(file, text);
         }
 
-        private String text(Optional<Pill> pill) {
-            return pill.map(shown -> shell.messages().get().text(shown.text())).orElse("");
+        private String text(Optional<Phrase> verdict) {
+            return verdict.map(shell.messages().get()::text).orElse("");
         }
     }
 }

@@ -3,6 +3,9 @@ package dev.pileus.desktop;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Actions.Selection;
 import dev.pileus.desktop.activity.Activity;
+import dev.pileus.desktop.alerts.DesktopNotifier;
+import dev.pileus.desktop.alerts.DesktopNotifier.Notification;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.base.Workstation;
@@ -41,9 +44,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javafx.application.Platform;
 import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Wires the console's features together by hand; the composition root.
 final class Console {
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+
     private final CommandLineOptions options;
     private final Settings settings;
     private final Lifetime lifetime = new Lifetime();
@@ -154,6 +162,24 @@ final class Console {
         return new ShellWindow(shell, settings, stage);
     }
 
+    /// Shows the alerts on the desktop until the window is closed. A failure is only logged.
+    void notifyThrough(DesktopNotifier notifier, Stage stage) {
+        stage.addEventHandler(WindowEvent.WINDOW_HIDDEN, _ -> notifier.close());
+        shell.alerts()
+                .deliverTo(remark -> {
+                    var name = shell.clusters().openName().orElse("");
+                    var notification = Notification.of(name, remark, shell.messages().get());
+                    tasks.start(
+                            "show a notification",
+                            lifetime,
+                            () -> notifier.show(notification),
+                            failure ->
+                                    LOG.warn(
+                                            "Cannot show a desktop notification: {}",
+                                            failure.toString()));
+                });
+    }
+
     /// Opens the cluster that was open last, in the background.
     void reopen() {
         last.reopen(lifetime);
@@ -171,6 +197,9 @@ final class Console {
         if (options.captures()) {
             // Switches to the map for the capture: the last session may have ended on another view.
             shell.views().show(View.Place.MAP);
+        }
+        if (!FxThread.drawsInMemory()) {
+            notifyThrough(DesktopNotifier.of(shell.look().workstation()), window.stage());
         }
         options.size().ifPresentOrElse(window::open, window::open);
         connections.start();

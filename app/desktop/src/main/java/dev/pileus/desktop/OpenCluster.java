@@ -64,6 +64,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shutdown.ShutdownActions;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.Intervals;
 import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.cluster.operations.OperationBoard;
@@ -130,6 +131,7 @@ final class OpenCluster implements AutoCloseable {
         var clock = services.time().withZone(ZoneId.systemDefault());
         var sources = new Sources(connection, remote, services.book(), services.connector(), clock);
         plans = new PlanService(shell, shown, activity, tasks, sources, this::refresh, lifetime);
+        plans.onEnd(this::alertOfFailure);
         shell.actions().proposeWith(plans::propose, lifetime);
         context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);
@@ -234,6 +236,14 @@ final class OpenCluster implements AutoCloseable {
                         services.time(),
                         outages::refresh);
         readRestWhenShown();
+    }
+
+    /// Raises an alert for a change that has failed, or has stopped to ask the user.
+    private void alertOfFailure(Subject subject) {
+        plans.lastOutcome(subject)
+                .filter(outcome -> !outcome.isDone())
+                .ifPresent(
+                        outcome -> shell.alerts().raise(outcome.remarks().getFirst(), () -> true));
     }
 
     private void readRestWhenShown() {

@@ -78,14 +78,14 @@ class OwnWorkIT {
                 window.awaitSaid("Not during the rolling maintenance: m2 rebooting, 1 of 1.");
                 window.photographInAllLooks("own-work-run-map");
                 assertThat(window.shows("#rolling-pill")).isTrue();
-                assertThat(window.shows("#silent-members")).isFalse();
+                assertThat(window.shows("#nav-members .pill")).isFalse();
                 window.click("#nav-health");
                 window.awaitSaid("m2 is in a rolling maintenance");
                 window.photograph("own-work-run-health");
 
                 closeConsole(runner);
                 window.awaitSaid("rebooting (paused)");
-                window.awaitClickable("#silent-members");
+                window.awaitClickable("#nav-members .pill");
                 assertThat(RunProgress.lockIn(window.image()).orElseThrow().description())
                         .isNotEmpty();
                 hosts.bringBack("m2");

@@ -8,7 +8,6 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
-import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.connections.Logins;
@@ -20,15 +19,13 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Updates the window's cluster-wide status: the quorum and certificate pills, the cluster picker's
-/// entry, and a notice while the connection or the quorum is lost.
+/// Updates the window's cluster-wide status: the pill of a rolling maintenance, the cluster
+/// picker's entry, and a notice while the connection or the quorum is lost.
 public final class ClusterStatus {
     /// Id of the action that repairs the database.
     public static final String REPAIR = "cluster.repair";
@@ -55,14 +52,12 @@ public final class ClusterStatus {
     public static final String ACCEPT_CERTIFICATE = "connect.accept";
 
     private final Shell shell;
-    private final InstantSource time;
     private final ExpiryNotice expiry;
     private Optional<Object> trouble = Optional.empty();
     private Optional<WindowNotice> notice = Optional.empty();
 
     public ClusterStatus(Shell shell, InstantSource time) {
         this.shell = shell;
-        this.time = time;
         this.expiry = new ExpiryNotice(shell, time);
     }
 
@@ -76,9 +71,7 @@ public final class ClusterStatus {
 
     private void show(ClusterImage image) {
         boolean known = image.isRead();
-        shell.quorum().set(known ? ClusterVerdicts.quorum(image) : Optional.empty());
-        shell.rolling().set(ClusterVerdicts.rolling(image));
-        shell.certificate().set(ClusterVerdicts.certificate(image, time.instant()));
+        shell.rolling().set(rolling(image));
         var open = shell.clusters().open();
         open.set(open.get().map(entry -> known ? described(entry, image) : entry));
         shell.projects().offer(image.definitions().projectNames());
@@ -214,98 +207,17 @@ public final class ClusterStatus {
         return WindowNotice.Choice.of(shell.actions(), DIAGNOSE).stream().toList();
     }
 
-    /// Builds the top bar's status pills for a cluster.
-    public static final class ClusterVerdicts {
-        private static final long SOON = 30;
-        private static final long NOW = 7;
-
-        private ClusterVerdicts() {}
-
-        /// Returns the pill of a rolling maintenance by any console; empty while there is none.
-        static Optional<Pill> rolling(ClusterImage image) {
-            var work = OwnWork.of(image);
-            return work.run()
-                    .map(run -> {
-                        var headline = run.headline(image.takenAt());
-                        return new Pill(
-                                work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION,
-                                run.members().isEmpty()
-                                        ? Phrase.of("ownwork.run", headline)
-                                        : headline,
-                                run.activity(image.takenAt()),
-                                Phrase.of("rollingrun.marker.held", run.holder()));
-                    });
-        }
-
-        /// Returns the quorum pill; empty for a standalone server.
-        public static Optional<Pill> quorum(ClusterImage image) {
-            var quorum = Quorum.of(image);
-            return switch (quorum.state()) {
-                case SAFE -> Optional.of(withReason(quorum("safe", Tone.OK, quorum), image));
-                case NONE_TO_SPARE ->
-                        Optional.of(withReason(quorum("tight", Tone.CAUTION, quorum), image));
-                case LOST ->
-                        Optional.of(
-                                quorum(
-                                        lacksVoters(image, quorum) ? "lost" : "leaderless",
-                                        Tone.DANGER,
-                                        quorum));
-                case UNKNOWN ->
-                        Optional.of(withReason(quorum("unknown", Tone.NEUTRAL, quorum), image));
-                case STANDALONE -> Optional.empty();
-            };
-        }
-
-        /// Returns whether too many voters are known to be silent. Otherwise only the lack of a
-        /// leader is known, and the number of answering voters may be far too low.
-        private static boolean lacksVoters(ClusterImage image, Quorum quorum) {
-            long silent = image.voters().stream().filter(MemberImage::isSilent).count();
-            return quorum.voters() - silent < quorum.majority();
-        }
-
-        /// Returns the pill with the days until the certificate expires; empty if the server does
-        /// not report its certificate.
-        public static Optional<Pill> certificate(ClusterImage image, Instant now) {
-            return ClusterCertificate.expiry(image).map(expiry -> certificate(expiry, now));
-        }
-
-        /// Adds to the quorum badge's tooltip why some voters are not counted. If the quorum is
-        /// uncertain, a green badge becomes a caution.
-        private static Pill withReason(Pill pill, ClusterImage image) {
-            var doubts = Doubt.aboutQuorum(image);
-            return doubts.isEmpty()
-                    ? pill
-                    : new Pill(
-                            pill.tone() == Tone.OK ? Tone.CAUTION : pill.tone(),
-                            pill.text(),
-                            pill.brief(),
-                            new Phrase.Joined(" ", List.of(pill.hint(), DoubtTexts.of(doubts))));
-        }
-
-        private static Pill quorum(String verdict, Tone tone, Quorum quorum) {
-            return new Pill(
-                    tone,
-                    Phrase.of(
-                            "status.quorum." + verdict,
-                            quorum.online(),
-                            quorum.voters(),
-                            quorum.survives()),
-                    Phrase.of(
-                            "status.quorum." + verdict + ".brief",
-                            quorum.online(),
-                            quorum.voters()),
-                    Phrase.of("status.quorum." + verdict + ".hint", quorum.majority()));
-        }
-
-        private static Pill certificate(Instant expiry, Instant now) {
-            long days = Duration.between(now, expiry).toDays();
-            var tone = days < NOW ? Tone.DANGER : days < SOON ? Tone.CAUTION : Tone.NEUTRAL;
-            var state = expiry.isBefore(now) ? "expired" : "days";
-            return new Pill(
-                    tone,
-                    Phrase.of("status.certificate." + state, days),
-                    Phrase.of("status.certificate." + state + ".brief", days),
-                    Phrase.of("status.certificate.hint"));
-        }
+    /// Returns the pill of a rolling maintenance by any console; empty while there is none.
+    private static Optional<Pill> rolling(ClusterImage image) {
+        var work = OwnWork.of(image);
+        return work.run()
+                .map(run -> {
+                    var headline = run.headline(image.takenAt());
+                    return new Pill(
+                            work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION,
+                            run.members().isEmpty() ? Phrase.of("ownwork.run", headline) : headline,
+                            run.activity(image.takenAt()),
+                            Phrase.of("rollingrun.marker.held", run.holder()));
+                });
     }
 }

@@ -65,6 +65,8 @@ public final class HealthWiring implements HealthView.Commands {
         context.lifetime().atEnd(backups::close);
         context.lifetime().follow(context.cluster().image(), backups::show);
         view.add(context.lifetime());
+        HealthAlerts.follow(
+                context.shell(), context.cluster().image(), view.state(), context.lifetime());
         context.lifetime().follow(context.cluster().image(), this::show);
     }
 

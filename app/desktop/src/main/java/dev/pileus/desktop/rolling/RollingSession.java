@@ -268,7 +268,8 @@ final class RollingSession {
         }
     }
 
-    /// Shows a notice when the run pauses or ends while another view is displayed.
+    /// Raises an alert when the run pauses or is interrupted, and shows a notice when it pauses or
+    /// ends while another view is displayed.
     private void announce(RunState earlier, RunState later) {
         if (later.status() == Status.INTERRUPTED) {
             // Keeps the cause of the interruption, such as a full disk: the run's file, which is
@@ -279,17 +280,29 @@ final class RollingSession {
                 later.hold()
                         .filter(hold -> earlier.hold().filter(hold::asksTheSame).isEmpty())
                         .isPresent();
-        if (isShown() || !(otherHold || !isDriven(later))) {
+        if (!otherHold && isDriven(later)) {
             return;
         }
         var now = context.shell().messages().get().moments().now();
         var first = new RunSummary(later).remarks(now).getFirst();
+        if (!later.hasEnded()) {
+            var paused =
+                    new Remark(Tone.CAUTION, Phrase.of("shell.alert.paused"), first.sentences());
+            context.shell().alerts().raise(paused, () -> isAt(later.status()));
+        }
+        if (isShown()) {
+            return;
+        }
         forgetPause();
         if (otherHold) {
             pause = Optional.of(tell(Tone.CAUTION, Phrase.of("rolling.paused", first.headline())));
         } else {
             tell(first.tone(), first.headline());
         }
+    }
+
+    private boolean isAt(Status status) {
+        return run.get().filter(now -> now.status() == status).isPresent();
     }
 
     private void forgetPause() {

@@ -3,6 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Actions.Selection;
+import dev.pileus.desktop.alerts.Alerts;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
@@ -19,7 +20,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -51,9 +51,9 @@ public final class Shell {
     private final ObjectProperty<Optional<WindowNotice>> banner =
             new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Pill>> mark = empty();
-    private final ObjectProperty<Optional<Pill>> quorum = empty();
-    private final ObjectProperty<Optional<Pill>> certificate = empty();
     private final ObjectProperty<Optional<Pill>> health = empty();
+    private final ObjectProperty<Optional<Phrase>> worstFinding = empty();
+    private final Alerts alerts = new Alerts();
     private final ObjectProperty<Optional<Pill>> rolling = empty();
     private final ObjectProperty<Optional<Content>> inspector = empty();
     private final ObjectProperty<Optional<Content>> activity = empty();
@@ -67,8 +67,6 @@ public final class Shell {
     private final BooleanProperty detailsOpen = new SimpleBooleanProperty();
     private final NoticeBoard noticeBoard = new NoticeBoard();
     private final ObservableList<WindowNotice> notices = noticeBoard.all();
-    private final ObjectProperty<List<String>> silentMembers =
-            new SimpleObjectProperty<>(List.of());
     private final ObservableList<Phrase> waits = FXCollections.observableArrayList();
 
     /// Creates the model of an empty window.
@@ -136,18 +134,6 @@ public final class Shell {
         return mark;
     }
 
-    /// Returns the label that shows whether the database survives another member failure; empty
-    /// while unknown.
-    public ObjectProperty<Optional<Pill>> quorum() {
-        return quorum;
-    }
-
-    /// Returns the label with the remaining validity of the cluster certificate; empty while
-    /// unknown.
-    public ObjectProperty<Optional<Pill>> certificate() {
-        return certificate;
-    }
-
     /// Returns the label with the progress of a rolling maintenance; empty while there is none.
     public ObjectProperty<Optional<Pill>> rolling() {
         return rolling;
@@ -159,10 +145,14 @@ public final class Shell {
         return health;
     }
 
-    /// Returns the names of the members that do not answer, whatever status the cluster reports for
-    /// them.
-    public ObjectProperty<List<String>> silentMembers() {
-        return silentMembers;
+    /// Returns what the window's title begins with; empty while all is well.
+    public ObjectProperty<Optional<Phrase>> worstFinding() {
+        return worstFinding;
+    }
+
+    /// Returns the alerts for a user who works in another window.
+    public Alerts alerts() {
+        return alerts;
     }
 
     /// Returns the content of the inspector pane; empty while nothing is selected.

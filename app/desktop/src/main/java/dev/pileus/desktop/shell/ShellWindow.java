@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.base.TerminalText;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Workstation;
@@ -110,6 +111,9 @@ public final class ShellWindow {
             request.consume();
             shell.unfinished().quit();
         });
+        lifetime.follow(
+                stage.focusedProperty().and(stage.iconifiedProperty().not()),
+                shell.alerts().foreground()::set);
         stage.setOnHidden(_ -> close());
         stage.show();
         KeyboardHome.focus(scene);
@@ -141,12 +145,22 @@ public final class ShellWindow {
         scene.getRoot().getStyleClass().add("unpainted");
         drawn.follow(
                 shell.look().palette(), palette -> scene.setFill(palette.colour(Swatch.CANVAS)));
-        drawn.follow(
-                shell.clusters().open(),
-                open ->
-                        stage.setTitle(
-                                open.map(cluster -> messages.text("shell.title", cluster.name()))
-                                        .orElse(messages.text("shell.product"))));
+        drawn.follow(shell.clusters().open(), _ -> stage.setTitle(title(messages)));
+        drawn.follow(shell.worstFinding(), _ -> stage.setTitle(title(messages)));
+    }
+
+    /// Begins with the worst finding, since task bars cut the end of a title.
+    private String title(Messages messages) {
+        var plain =
+                shell.clusters()
+                        .openName()
+                        .map(cluster -> messages.text("shell.title", cluster))
+                        .orElse(messages.text("shell.product"));
+        return shell.worstFinding()
+                .get()
+                .map(worst -> TerminalText.line(messages.text(worst)))
+                .map(worst -> messages.text("shell.title.finding", worst, plain))
+                .orElse(plain);
     }
 
     private void close() {

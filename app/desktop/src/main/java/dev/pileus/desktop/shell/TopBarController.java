@@ -3,7 +3,6 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -55,9 +54,6 @@ final class TopBarController {
     /// Width of the bar in pixels below which the pickers may cut their texts.
     private static final double ROOM_FOR_PICKERS = 1000;
 
-    /// The maximum number of unresponsive members that the tooltip lists by name.
-    private static final int NAMED = 8;
-
     private final Shell shell;
     private final Messages messages;
     private final Lifetime lifetime;
@@ -76,10 +72,7 @@ final class TopBarController {
     @FXML private MenuButton project;
     @FXML private Label mark;
     @FXML private Button health;
-    @FXML private Button silent;
     @FXML private Button rolling;
-    @FXML private Button quorum;
-    @FXML private Button certificate;
     @FXML private Button language;
     @FXML private Button settings;
 
@@ -100,11 +93,8 @@ final class TopBarController {
         lifetime.follow(shell.projects().offered(), this::offerProjects);
         lifetime.follow(shell.projects().chosen(), this::showProject);
         lifetime.follow(shell.mark(), this::showMark);
-        lifetime.follow(shell.quorum(), _ -> makeRoom());
         lifetime.follow(shell.health(), _ -> makeRoom());
         lifetime.follow(shell.rolling(), _ -> makeRoom());
-        lifetime.follow(shell.certificate(), _ -> makeRoom());
-        lifetime.follow(shell.silentMembers(), _ -> makeRoom());
         lifetime.follow(bar.widthProperty(), _ -> makeRoom());
         lifetime.follow(project.visibleProperty(), _ -> makeRoom());
 
@@ -160,9 +150,6 @@ final class TopBarController {
     private void makeRoom() {
         var pills = new StatusPills(messages);
         pills.addElastic(health, shell.health().get());
-        pills.add(certificate, shell.certificate().get());
-        pills.add(quorum, shell.quorum().get());
-        pills.add(silent, silentPill());
         pills.add(rolling, shell.rolling().get());
         pills.add(mark, shell.mark().get());
         double room = bar.getWidth() - FIXED_WIDTH - (project.isVisible() ? PROJECT_WIDTH : 0);
@@ -179,29 +166,6 @@ final class TopBarController {
         pills.show(detailed ? room - DETAILS_WIDTH : room);
     }
 
-    private Optional<Pill> silentPill() {
-        var names = shell.silentMembers().get();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Pill(
-                                Tone.DANGER,
-                                Phrase.of("shell.silent", names.size()),
-                                Phrase.of("shell.silent.brief", names.size()),
-                                Phrase.of(
-                                        "shell.silent.hint",
-                                        Phrase.firstOf(names, NAMED, ", "),
-                                        names.size())));
-    }
-
-    /// Opens the members view and selects the members that do not answer.
-    @FXML
-    void showSilent() {
-        shell.views().show(View.Place.MEMBERS);
-        Entity.of(shell.silentMembers().get().stream().<Entity>map(Entity.Member::new).toList())
-                .ifPresent(shell.selection()::select);
-    }
-
     @FXML
     void showRolling() {
         shell.views().show(View.Place.ROLLING);
@@ -210,17 +174,6 @@ final class TopBarController {
     @FXML
     void showHealth() {
         shell.views().show(View.Place.HEALTH);
-    }
-
-    @FXML
-    void showRaft() {
-        shell.actions().run(Views.SHOW_RAFT);
-    }
-
-    /// Opens the certificates view, which also lists the other certificates and tokens that expire.
-    @FXML
-    void showCertificates() {
-        shell.views().show(View.Place.CERTIFICATES);
     }
 
     @FXML

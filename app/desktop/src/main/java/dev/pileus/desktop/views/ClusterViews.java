@@ -12,7 +12,6 @@ import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.resources.ResourceKind;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -46,8 +45,6 @@ public final class ClusterViews {
         for (var resource : ResourceViews.ALL) {
             addWhileSupported(resource.kind(), view(ResourceTable.of(resource)), lifetime);
         }
-        lifetime.follow(
-                cluster.image(), image -> shell.silentMembers().set(MemberStanding.missing(image)));
         lifetime.follow(
                 shell.views().shown(),
                 view ->

@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Reachability.Probe;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.state.HiddenOutages;
+import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -57,9 +58,8 @@ class ClusterStatusIT {
     }
 
     @Test
-    void saysWhatTheClusterSurvivesAndHowLongItsCertificateLasts() {
-        assertThat(console.says("Quorum 3 of 3 · survives 1 failure")).isTrue();
-        assertThat(console.says("Certificate 87 days")).isTrue();
+    void leavesQuorumAndCertificateToTheHealthChecks() {
+        assertThat(console.shows(".top-bar .pill")).isFalse();
         assertThat(console.says("Incus 6.0.4 · 6 members")).isTrue();
     }
 
@@ -89,13 +89,12 @@ class ClusterStatusIT {
     }
 
     @Test
-    void countsTheSameVotersInTheNoticeAsInTheTopBar() {
+    void countsTheVotersThatAnswerInTheNotice() {
         console.show(withOneVoterLeft(Reachability.failing(SampleCluster.SILENT_SINCE)));
         assertThat(console.says("no quorum: 0 of 3 voters answer")).isTrue();
 
         console.show(withOneVoterLeft(Reachability.answers(Probe.DIRECT)));
 
-        assertThat(console.says("Quorum lost · 1 of 3")).isTrue();
         assertThat(console.says("no quorum: 1 of 3 voters answer")).isTrue();
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
     }
@@ -110,7 +109,10 @@ class ClusterStatusIT {
                         SampleCluster.interrupted(link),
                         member -> member.with(Reachability.UNPROBED)));
 
-        assertThat(console.says("◆ No leader")).isTrue();
+        assertThat(
+                        FxThread.ask(() -> ClusterVerdicts.quorum(console.cluster().image().get()))
+                                .map(console.shell().messages().get()::text))
+                .contains("◆ No leader");
         assertThat(console.says("0 of 3")).isFalse();
     }
 
@@ -127,12 +129,11 @@ class ClusterStatusIT {
         console.photograph("no-heartbeats");
 
         assertThat(console.says("records no heartbeats")).isTrue();
-        assertThat(console.says("Quorum lost")).isFalse();
         assertThat(console.says("has no quorum")).isFalse();
         var image = SampleCluster.withoutHeartbeats();
         var leader = image.leader().orElseThrow().name();
         assertThat(console.says("No heartbeat recorded")).isTrue();
-        assertThat(FxThread.ask(() -> console.shell().silentMembers().get()))
+        assertThat(MemberStanding.missing(image))
                 .hasSize(image.members().size() - 1)
                 .doesNotContain(leader);
     }

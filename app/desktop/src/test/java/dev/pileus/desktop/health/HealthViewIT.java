@@ -136,7 +136,6 @@ class HealthViewIT {
     void thePillNamesTheWorstFindingBesideAnOutage() {
         try (var console = open("light", "en", "1440x900")) {
             show(console, SampleCluster.image());
-            assertThat(console.shows("#silent-members")).isTrue();
             assertThat(console.says("1 new server warning")).isTrue();
             assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
                     .contains("node6");

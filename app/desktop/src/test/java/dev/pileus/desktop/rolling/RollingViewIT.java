@@ -1,6 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextArea;
@@ -150,6 +152,23 @@ class RollingViewIT {
         Desktop.act(() -> console.shell().unfinished().beforeSwitching(() -> left.set(true)));
         console.awaitSaid("It is saved, and resumes when you open this cluster again.");
         assertThat(left).isFalse();
+    }
+
+    @Test
+    void raisesAnAlertWhenItPausesInTheBackground() {
+        show(SampleRun.rebooting(), "1100x700");
+        var shell = console.shell();
+        var delivered = new CopyOnWriteArrayList<Remark>();
+        Desktop.act(() -> {
+            shell.alerts().deliverTo(delivered::add);
+            shell.alerts().foreground().set(false);
+        });
+
+        control.publish(SampleRun.rebooting().held(OVERDUE).state());
+
+        await().until(() -> !delivered.isEmpty());
+        assertThat(shell.messages().get().text(delivered.getFirst().sentences()))
+                .contains("waits for you", "node3 is not back after 10 min.");
     }
 
     @Test

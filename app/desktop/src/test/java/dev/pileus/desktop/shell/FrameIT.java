@@ -54,7 +54,7 @@ class FrameIT {
     }
 
     @Test
-    void countsTheSilentMembersInAnyStatusAndLeadsToThem() {
+    void countsTheSilentMembersInAnyStatus() {
         var image = SampleCluster.evacuated("node2");
         var silent = Reachability.silent(Reachability.Probe.HEARTBEAT, Optional.empty());
         var members =
@@ -62,20 +62,14 @@ class FrameIT {
                         .map(one -> one.name().equals("node2") ? one.with(silent) : one)
                         .toList();
         console.show(with(image, members, Set.of()));
-        assertThat(text("#silent-members")).isEqualTo("2 not answering");
         assertThat(text("#nav-members .pill")).isEqualTo("▲ 2");
 
-        console.click("#silent-members");
+        console.click("#nav-members");
 
-        assertThat(
-                        FxThread.ask(() ->
-                                console.shell().selection().entity().get().orElseThrow().all()))
-                .isEqualTo(List.of(new Entity.Member("node2"), new Entity.Member("node6")));
         assertThat(console.says("Evacuated · does not answer")).isTrue();
         console.photograph("silent-members");
 
         console.show(SampleCluster.without("node6"));
-        assertThat(console.shows("#silent-members")).isFalse();
         assertThat(console.shows("#nav-members .pill")).isFalse();
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.Views;
 import java.nio.file.Path;
 import javafx.scene.control.ToggleButton;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
-class QuorumPillIT {
+class RaftActionIT {
     @TempDir private static Path settings;
 
     private final SampleConsole console = SampleConsole.usual(settings);
@@ -35,7 +36,7 @@ class QuorumPillIT {
             console.shell().views().show(View.Place.MEMBERS);
         });
 
-        console.click("#quorum");
+        Desktop.act(() -> console.shell().actions().run(Views.SHOW_RAFT));
 
         assertThat(FxThread.ask(console.find("#byRaft", ToggleButton.class)::isSelected)).isTrue();
     }
