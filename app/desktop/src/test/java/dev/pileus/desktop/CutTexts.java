@@ -3,13 +3,11 @@ package dev.pileus.desktop;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
@@ -32,24 +30,10 @@ public final class CutTexts {
         if (!node.isVisible() || !(node instanceof Parent parent)) {
             return Stream.empty();
         }
-        var inner = clips(node) ? boundsOf(node) : scrollable(node, frame);
+        var inner = clips(node) ? boundsOf(node) : frame;
         return Stream.concat(
                 node instanceof Labeled label ? fault(label, frame).stream() : Stream.empty(),
                 parent.getChildrenUnmodifiable().stream().flatMap(child -> within(child, inner)));
-    }
-
-    /// Widens the frame of the map by what its scroll bar reaches beside the inspector.
-    private static Bounds scrollable(Node node, Bounds frame) {
-        if (node.getStyleClass().contains("map-stage")
-                && node.getParent().lookup("#map-scroll") instanceof ScrollBar bar
-                && bar.isVisible()) {
-            return new BoundingBox(
-                    frame.getMinX() - bar.getValue(),
-                    frame.getMinY(),
-                    frame.getWidth() + bar.getMax(),
-                    frame.getHeight());
-        }
-        return frame;
     }
 
     private static boolean clips(Node node) {

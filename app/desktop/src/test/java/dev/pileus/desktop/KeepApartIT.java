@@ -126,7 +126,7 @@ class KeepApartIT {
             cluster.launch(name, "m1", "-c", DB, "-c", unready, "-c", "limits.memory=64MiB");
         }
         try (var window = LiveConsole.on(cluster, settings, KeepApartIT::hasFigures)) {
-            window.click("#map-balance");
+            window.pick("#map-maintenance", "menu-cluster-balance");
             window.awaitShown("the proposal", () -> FxThread.ask(() -> review(window)));
             window.awaitSaid("The service db may be interrupted");
             window.photograph("balance-plan");

@@ -236,23 +236,11 @@ final class LiveConsole extends TestWindow {
         return action.isPresent();
     }
 
-    /// Clicks a member's card, and leaves the map so that its cards make room for the inspector.
+    /// Clicks a member's card, and waits until the cards have made room for the inspector.
     void clickCard(String member) {
-        awaitClickable("#card-" + member);
-        fitMap();
         click("#card-" + member + " .member-name");
         awaitClickable("#inspector");
-        robot().moveTo(middleOf("#search"));
-        fitMap();
-    }
-
-    /// Brings the cards that the inspector covers into view.
-    private void fitMap() {
         Desktop.settle();
-        if (shows("#map-scroll")) {
-            Desktop.act(() -> ((Button) node("#map-fit")).fire());
-            Desktop.settle();
-        }
     }
 
     /// On our own engine in the dark and in Japanese as well: pages are the same on all products.

@@ -79,7 +79,7 @@ class RollingUpgradeIT {
 
     /// Fills in the wizard, with commands that restart one daemon and leave this machine alone.
     private static void plan(LiveConsole window, LoopbackHosts hosts) {
-        window.click("#map-maintain");
+        window.pick("#map-maintenance", "menu-rolling-start");
         window.click("#rolling-job-update-and-reboot");
         window.type("#rolling-settle", "1");
         window.click("#wizard-next");

@@ -106,9 +106,12 @@ public final class SampleCluster {
     }
 
     /// The same after a member has left it.
-    public static ClusterImage without(String name) {
+    public static ClusterImage without(String... names) {
         var image = image();
-        var members = image.members().stream().filter(one -> !one.name().equals(name)).toList();
+        var members =
+                image.members().stream()
+                        .filter(one -> !List.of(names).contains(one.name()))
+                        .toList();
         return of(image.link(), members, image.warnings(), image.certificates(), image.unread());
     }
 

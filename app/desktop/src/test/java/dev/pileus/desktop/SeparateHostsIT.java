@@ -80,7 +80,7 @@ class SeparateHostsIT {
 
         void rebootAllInTurn() {
             var before = bootIds();
-            window.click("#map-maintain");
+            window.pick("#map-maintenance", "menu-rolling-start");
             window.click("#rolling-job-reboot");
             window.type("#rolling-settle", "1");
             window.click("#wizard-next");

@@ -294,7 +294,7 @@ public abstract class TestWindow implements AutoCloseable {
     }
 
     /// Opens a menu and picks an item; again if the menu's row is replaced in between.
-    void pick(String button, String item) {
+    public final void pick(String button, String item) {
         awaitShown(
                 item,
                 () -> {

@@ -59,6 +59,7 @@ class TimelineIT {
                     .anyMatch(words -> words.contains("c2 created"));
 
             Desktop.act(() -> window.console().shell().views().show(View.Place.MAP));
+            window.click("#map-slider");
             window.awaitClickable("#timeline-slider");
             var first = timeline(window).next(Instant.EPOCH).orElseThrow();
             Desktop.act(window.node("#timeline-slider")::requestFocus);

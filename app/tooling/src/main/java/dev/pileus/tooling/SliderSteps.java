@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Random;
 import javafx.animation.AnimationTimer;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.image.WritableImage;
 import javafx.scene.input.MouseEvent;
@@ -51,6 +52,7 @@ final class SliderSteps extends AnimationTimer {
     void run() {
         session.shell().views().show(View.Place.MAP);
         session.scene().getRoot().applyCss();
+        ((ButtonBase) session.scene().lookup("#map-slider")).fire();
         if (!(session.scene().lookup("#timeline-title") instanceof Labeled title)) {
             session.failed().accept("The map has no time slider");
             return;

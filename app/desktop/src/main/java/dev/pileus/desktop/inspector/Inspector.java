@@ -10,6 +10,8 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.Views;
+import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
@@ -21,8 +23,12 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.StackPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// Shows the details of the selected entity. Clears the selection when that entity disappears from
 /// the cluster.
@@ -113,6 +119,20 @@ public final class Inspector implements Content {
         lifetime.follow(shell.selection().entity(), _ -> states.update());
         lifetime.follow(states.image(), book::update);
         lifetime.follow(shell.actions().all(), book::refresh);
-        return place;
+        var closable = new StackPane(place, closeButton(messages));
+        closable.getStylesheets().add(Widgets.styleSheet("/css/inspector-close.css"));
+        return closable;
+    }
+
+    private Button closeButton(Messages messages) {
+        var close = Widgets.button("inspector-close", "", shell.selection()::clear);
+        close.getStyleClass().add("plain");
+        close.setGraphic(Icons.of(MaterialDesignC.CLOSE));
+        close.setAccessibleText(messages.text("frame.closeInspector"));
+        close.setTooltip(Widgets.tooltip(close.getAccessibleText()));
+        close.setFocusTraversable(false);
+        StackPane.setAlignment(close, Pos.TOP_RIGHT);
+        StackPane.setMargin(close, new Insets(12, 10, 0, 0));
+        return close;
     }
 }

@@ -10,8 +10,8 @@ import javafx.geometry.Rectangle2D;
 /// @param lanes the number of cards in each lane
 /// @param columns the number of card columns in the fullest lane
 record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardHeight) {
-    static final double LANE_GAP = 16;
-    private static final double LANE_PADDING = 16;
+    static final double LANE_GAP = 12;
+    private static final double LANE_PADDING = 12;
     private static final double LANE_HEADER = 40;
 
     /// The width to which cards are narrowed if the map then keeps its full detail.

@@ -39,6 +39,11 @@ final class DraggedItem {
         this.start = start;
     }
 
+    /// Returns the same item for a new drag, which begins at a point of the scene.
+    DraggedItem pressedAgain(Point2D point) {
+        return new DraggedItem(subject, member, lane, fromTray, point);
+    }
+
     Entity subject() {
         return subject;
     }

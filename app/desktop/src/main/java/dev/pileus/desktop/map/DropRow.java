@@ -1,12 +1,12 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.Widgets;
 import javafx.scene.layout.Region;
 
 /// The row below the map that holds the maintenance tray and, during a drag, the bin for removing a
-/// member. Its height does not depend on their texts: a long drop preview grows upwards over the
-/// map instead of resizing it.
+/// member. It is one line while the tray is empty. During a drag it grows upwards over the map
+/// instead of resizing it.
 final class DropRow extends Region {
+    private static final double LINE_HEIGHT = 28;
     private static final double HEIGHT = 88;
     private static final double LOW_HEIGHT = 68;
 
@@ -19,26 +19,32 @@ final class DropRow extends Region {
 
     private final MaintenanceTray tray;
     private final RemovalBin bin;
+    private boolean low;
 
     DropRow(MaintenanceTray tray, RemovalBin bin) {
         this.tray = tray;
         this.bin = bin;
         getChildren().addAll(tray, bin);
-        setPrefSize(0, HEIGHT);
+        setPrefSize(0, LINE_HEIGHT);
         setMinSize(0, USE_PREF_SIZE);
     }
 
     void fitInto(double viewHeight) {
-        setPrefHeight(viewHeight < LOW_VIEW ? LOW_HEIGHT : HEIGHT);
+        low = viewHeight < LOW_VIEW;
+        fitToTray();
     }
 
-    /// Hides or shows the row; while it is hidden, the map takes its space.
-    void fold(boolean folded) {
-        Widgets.show(this, !folded);
+    /// Takes the height that the tray's content needs.
+    void fitToTray() {
+        setPrefHeight(tray.isEmpty() ? LINE_HEIGHT : openHeight());
     }
 
     boolean isLow() {
-        return getPrefHeight() < HEIGHT;
+        return low;
+    }
+
+    private double openHeight() {
+        return low ? LOW_HEIGHT : HEIGHT;
     }
 
     @Override
@@ -50,7 +56,7 @@ final class DropRow extends Region {
         var binWidth = Math.floor(Math.min(BIN_WIDTH, getWidth() * BIN_SHARE));
         var trayWidth = getWidth() - binWidth - GAP;
         var needed = Math.ceil(Math.max(tray.prefHeight(trayWidth), bin.prefHeight(binWidth)));
-        var height = Math.max(getHeight(), needed);
+        var height = Math.max(openHeight(), needed);
         tray.resizeRelocate(0, getHeight() - height, trayWidth, height);
         bin.resizeRelocate(trayWidth + GAP, getHeight() - height, binWidth, height);
     }

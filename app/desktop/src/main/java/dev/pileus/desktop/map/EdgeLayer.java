@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.EdgeLine.Edge;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +10,16 @@ import org.jspecify.annotations.Nullable;
 /// The layer of the map with the replication edges.
 final class EdgeLayer extends Pane {
     private final List<EdgeLine> lines = new ArrayList<>();
+    private List<Edge> edges = List.of();
 
     void show(MapLayout layout) {
         lines.clear();
-        EdgeRoutes.of(Edge.of(layout))
-                .forEach((edge, corners) -> lines.add(new EdgeLine(edge, corners)));
+        boolean inLanes = !layout.lanes().isEmpty();
+        EdgeRoutes.of(layout)
+                .forEach((edge, corners) -> lines.add(new EdgeLine(edge, corners, inLanes)));
+        edges = lines.stream().map(EdgeLine::edge).toList();
+        // Draws the longest first, so that no line crosses the dot of a nearer card.
+        lines.sort(Comparator.comparingDouble(line -> -line.getLayoutBounds().getHeight()));
         getChildren().setAll(lines);
     }
 
@@ -23,6 +29,6 @@ final class EdgeLayer extends Pane {
     }
 
     List<Edge> edges() {
-        return lines.stream().map(EdgeLine::edge).toList();
+        return edges;
     }
 }

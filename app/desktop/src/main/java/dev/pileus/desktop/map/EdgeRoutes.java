@@ -1,80 +1,84 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.EdgeLine.Edge;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.geometry.Point2D;
+import javafx.geometry.Rectangle2D;
 
-/// Routes the replication edges through the gaps between cards. Relies on the cards of all lanes
-/// standing in common rows, so that the gap below a row is free across the whole map, and on the
-/// gap to the left of a card being free in every row.
+/// Routes the replication edges. In lanes they share one horizontal trunk in a gap beside the
+/// leader's row, with a vertical branch to each card, so that no line runs along the side of a
+/// card. In the Raft view each edge has its own line.
 final class EdgeRoutes {
+    /// The distance of the trunk from the cards below it, which clears the lanes' headings.
+    private static final double RISE = 12;
 
     /// The maximum distance between the start points of two replication edges on the leader's card.
     private static final double START_GAP = 14;
 
     private EdgeRoutes() {}
 
-    /// A group of replication edges that leave the leader's card on the same side (top or bottom)
-    /// and turn the same way.
-    private record Bundle(boolean above, boolean toRight) {
-        static Bundle of(Edge edge) {
-            return new Bundle(rows(edge) < 0, across(edge) > 0);
-        }
-    }
-
     /// Returns the corners of each edge, from the leader to the replica.
-    static Map<Edge, List<Point2D>> of(List<Edge> edges) {
+    static Map<Edge, List<Point2D>> of(MapLayout layout) {
+        var edges = Edge.of(layout);
         var routes = new LinkedHashMap<Edge, List<Point2D>>();
-        if (edges.stream().anyMatch(edge -> edge.from().listing().isShown())) {
-            edges.forEach(edge -> routes.put(edge, overhead(edge)));
+        if (!layout.lanes().isEmpty()) {
+            edges.forEach(edge -> routes.put(edge, branch(edge, trunk(layout, edges))));
             return routes;
         }
         edges.forEach(edge -> routes.put(edge, straight(edge)));
-        edges.stream()
-                .filter(edge -> straight(edge).isEmpty())
-                .collect(Collectors.groupingBy(Bundle::of))
-                .forEach((bundle, bundled) -> {
-                    var sorted = bundled.stream().sorted(nested()).toList();
-                    for (int i = 0; i < sorted.size(); i++) {
-                        routes.put(sorted.get(i), around(sorted.get(i), bundle, i, sorted.size()));
-                    }
-                });
+        var bundles =
+                edges.stream()
+                        .filter(edge -> straight(edge).isEmpty())
+                        .sorted(nested())
+                        .collect(Collectors.partitioningBy(edge -> across(edge) > 0));
+        for (var bundle : bundles.values()) {
+            for (int i = 0; i < bundle.size(); i++) {
+                routes.put(bundle.get(i), below(bundle.get(i), i, bundle.size()));
+            }
+        }
         return routes;
     }
 
-    /// Returns the corners of an edge between cards of different heights, which only have their
-    /// tops in line. Edges that look alike share a track above the cards.
-    private static List<Point2D> overhead(Edge edge) {
-        var from = edge.from().bounds();
-        var to = edge.to().bounds();
-        var replica = edge.to().card();
-        int track = !replica.answers() ? 1 : replica.isStandby() ? -1 : 0;
-        double rise = 11 + 5 * track;
-        double x = edge.from().centreX() + START_GAP * track;
-        var corners = new ArrayList<Point2D>();
-        corners.add(new Point2D(x, from.getMinY()));
-        corners.add(new Point2D(x, from.getMinY() - rise));
-        if (from.getMinY() != to.getMinY()) {
-            double gutter = to.getMinX() - MapLayout.COLUMN_GAP / 2 - 3 * track;
-            corners.add(new Point2D(gutter, from.getMinY() - rise));
-            corners.add(new Point2D(gutter, to.getMinY() - rise));
+    /// Returns the height of the trunk. Only cards that list their instances leave room for it
+    /// above the first row.
+    private static double trunk(MapLayout layout, List<Edge> edges) {
+        var leader = edges.getFirst().from().bounds();
+        if (edges.stream().noneMatch(EdgeRoutes::descends)
+                && (layout.isListing() || edges.stream().anyMatch(edge -> drop(edge) < 0))) {
+            return leader.getMinY() - RISE;
         }
-        corners.add(new Point2D(edge.to().centreX(), to.getMinY() - rise));
-        corners.add(new Point2D(edge.to().centreX(), to.getMinY()));
-        return corners;
+        double bottom =
+                layout.places().stream()
+                        .map(MapLayout.Place::bounds)
+                        .filter(card -> card.getMinY() == leader.getMinY())
+                        .mapToDouble(Rectangle2D::getMaxY)
+                        .reduce(0, Math::max);
+        return bottom + MapLayout.CARD_GAP / 2;
     }
 
-    /// Orders the replication edges that leave the leader's card on the same side and turn the same
-    /// way, so that they do not cross: first those to the leader's own row, from near to far, then
-    /// the others from far to near.
+    /// Returns the corners of an edge in lanes. To a distant row it passes behind other cards.
+    private static List<Point2D> branch(Edge edge, double trunk) {
+        return List.of(
+                facing(edge.from(), trunk),
+                new Point2D(edge.from().centreX(), trunk),
+                new Point2D(edge.to().centreX(), trunk),
+                facing(edge.to(), trunk));
+    }
+
+    private static Point2D facing(MapLayout.Place place, double trunk) {
+        var card = place.bounds();
+        return new Point2D(place.centreX(), Math.clamp(trunk, card.getMinY(), card.getMaxY()));
+    }
+
+    /// Orders the edges that turn the same way, so that they do not cross: first those to the
+    /// voters, from near to far, then those to the stand-bys, from far to near.
     private static Comparator<Edge> nested() {
-        return Comparator.comparing((Edge edge) -> rows(edge) != 0)
-                .thenComparingDouble(edge -> Math.abs(across(edge)) * (rows(edge) == 0 ? 1 : -1));
+        return Comparator.comparing(EdgeRoutes::descends)
+                .thenComparingDouble(edge -> Math.abs(across(edge)) * (descends(edge) ? -1 : 1));
     }
 
     /// Returns the end points of a straight edge between adjacent cards; empty if another card may
@@ -82,52 +86,40 @@ final class EdgeRoutes {
     private static List<Point2D> straight(Edge edge) {
         var from = edge.from().bounds();
         var to = edge.to().bounds();
-        if (rows(edge) == 0 && Math.abs(across(edge)) < 2 * from.getWidth()) {
+        if (!descends(edge) && Math.abs(across(edge)) < 2 * from.getWidth()) {
             var y = edge.from().centreY();
             return across(edge) > 0
                     ? List.of(new Point2D(from.getMaxX(), y), new Point2D(to.getMinX(), y))
                     : List.of(new Point2D(from.getMinX(), y), new Point2D(to.getMaxX(), y));
         }
-        if (Math.abs(rows(edge)) == 1 && Math.abs(across(edge)) < 1) {
+        if (descends(edge) && Math.abs(across(edge)) < 1) {
             var x = edge.from().centreX();
-            return rows(edge) > 0
-                    ? List.of(new Point2D(x, from.getMaxY()), new Point2D(x, to.getMinY()))
-                    : List.of(new Point2D(x, from.getMinY()), new Point2D(x, to.getMaxY()));
+            return List.of(new Point2D(x, from.getMaxY()), new Point2D(x, to.getMinY()));
         }
         return List.of();
     }
 
-    /// Returns the corners of a replication edge that is routed through the gaps around other
-    /// cards.
+    /// Returns the corners of an edge through the gap below the voters.
     ///
-    /// @param track the edge's position among the `tracks` edges of its bundle
-    private static List<Point2D> around(Edge edge, Bundle bundle, int track, int tracks) {
+    /// @param track the edge's position among the `tracks` edges that turn the same way
+    private static List<Point2D> below(Edge edge, int track, int tracks) {
         var from = edge.from().bounds();
-        var to = edge.to().bounds();
-        double share = (track + 1.0) / (tracks + 1);
         var startGap = Math.min(START_GAP, (from.getWidth() / 2 - START_GAP) / tracks);
-        var x = edge.from().centreX() + (bundle.toRight() ? 1 : -1) * (tracks - track) * startGap;
-        var side = bundle.above() ? from.getMinY() : from.getMaxY();
-        var y = side + (bundle.above() ? -1 : 1) * share * MapLayout.CARD_GAP;
-        var corners = new ArrayList<>(List.of(new Point2D(x, side), new Point2D(x, y)));
-        if (Math.abs(rows(edge)) <= 1) {
-            var end = rows(edge) > 0 ? to.getMinY() : to.getMaxY();
-            corners.add(new Point2D(edge.to().centreX(), y));
-            corners.add(new Point2D(edge.to().centreX(), end));
-        } else {
-            var gutter = to.getMinX() - share * MapLayout.COLUMN_GAP;
-            var end = edge.to().centreY() + START_GAP;
-            corners.add(new Point2D(gutter, y));
-            corners.add(new Point2D(gutter, end));
-            corners.add(new Point2D(to.getMinX(), end));
-        }
-        return corners;
+        var x = edge.from().centreX() + (across(edge) > 0 ? 1 : -1) * (tracks - track) * startGap;
+        var y = from.getMaxY() + (track + 1.0) / (tracks + 1) * MapLayout.CARD_GAP;
+        return List.of(
+                new Point2D(x, from.getMaxY()),
+                new Point2D(x, y),
+                new Point2D(edge.to().centreX(), y),
+                facing(edge.to(), y));
     }
 
-    /// Returns how many rows the replica stands below the leader; negative above it.
-    private static long rows(Edge edge) {
-        var row = edge.from().bounds().getHeight() + MapLayout.CARD_GAP;
-        return Math.round((edge.to().centreY() - edge.from().centreY()) / row);
+    private static boolean descends(Edge edge) {
+        return drop(edge) > 0;
+    }
+
+    private static double drop(Edge edge) {
+        return edge.to().bounds().getMinY() - edge.from().bounds().getMinY();
     }
 
     private static double across(Edge edge) {

@@ -13,7 +13,7 @@ final class LaneFrame extends Pane {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final PseudoClass FAR = PseudoClass.getPseudoClass("far");
-    private static final double PADDING = 16;
+    private static final double PADDING = 14;
 
     /// The height in screen pixels reserved for the title above a map lane at the lowest zoom,
     /// where members are drawn as dots.

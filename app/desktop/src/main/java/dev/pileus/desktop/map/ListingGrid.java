@@ -21,6 +21,9 @@ record ListingGrid(CardGrid grid, double zoom, RowMeasures listing, List<Integer
     /// A list is worth its room only if it is complete or has this many rows.
     private static final int FEWEST_ROWS = 8;
 
+    /// The least width of a card that is alone in its lane's row, as beside the inspector.
+    private static final double NARROW_WIDTH = 250;
+
     private static final double LEAST_WIDTH = 330;
     private static final double USUAL_WIDTH = 412;
     private static final double MOST_WIDTH = 620;
@@ -75,7 +78,8 @@ record ListingGrid(CardGrid grid, double zoom, RowMeasures listing, List<Integer
                 for (int columns = 1; columns <= fullest; columns++) {
                     var bare = new CardGrid(sizes, columns, 0, 0);
                     double width = Math.floor((view.width() / zoom - bare.width()) / bare.across());
-                    if (width < (percent > 100 ? USUAL_WIDTH : LEAST_WIDTH)) {
+                    double least = columns == 1 ? NARROW_WIDTH : LEAST_WIDTH;
+                    if (width < (percent > 100 ? USUAL_WIDTH : least)) {
                         break;
                     }
                     var grid = new CardGrid(sizes, columns, Math.min(width, MOST_WIDTH), 0);

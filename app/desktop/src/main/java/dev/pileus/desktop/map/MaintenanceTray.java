@@ -24,16 +24,18 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The tray that shows the members in maintenance, and the drop target for evacuating a member.
-/// During a drag it describes the effect of the drop.
+/// During a drag it describes the effect of the drop; while it is empty it is one line.
 final class MaintenanceTray extends HBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     private static final PseudoClass ACTIVE = PseudoClass.getPseudoClass("active");
+    private static final PseudoClass IDLE = PseudoClass.getPseudoClass("idle");
 
     private final Messages messages;
     private final Supplier<TrayCard> newCard;
     private final Label sentence = Widgets.wrapped("", "tray-sentence");
     private final Label quorum = Widgets.wrapped("", "tray-quorum");
     private final HBox row = Widgets.row(10);
+    private final Label title;
     private final VBox words;
     private final ScrollPane scroll;
     private final Map<String, TrayCard> cards = new LinkedHashMap<>();
@@ -47,7 +49,7 @@ final class MaintenanceTray extends HBox {
     MaintenanceTray(Messages messages, Supplier<TrayCard> newCard) {
         this.messages = messages;
         this.newCard = newCard;
-        var title = Widgets.label(messages.text("map.maintenance"), "tray-title");
+        title = Widgets.label(messages.text("map.maintenance"), "tray-title");
         words = new VBox(2, title, sentence, quorum);
         words.setAlignment(Pos.CENTER_LEFT);
         title.setMinWidth(Region.USE_PREF_SIZE);
@@ -107,6 +109,10 @@ final class MaintenanceTray extends HBox {
         refresh();
     }
 
+    boolean isEmpty() {
+        return row.getChildren().isEmpty();
+    }
+
     void repaint() {
         cards.values().forEach(TrayCard::repaint);
         pastCards.values().forEach(TrayCard::repaint);
@@ -141,16 +147,14 @@ final class MaintenanceTray extends HBox {
 
     private void refresh() {
         var said = forecast;
-        var invitation = low ? "map.trayEmpty.short" : "map.trayEmpty";
-        var hasCards = !row.getChildren().isEmpty();
-        if (past) {
-            invitation = "timeline.trayEmpty";
-        }
+        var hasCards = !isEmpty();
+        Widgets.show(title, hasCards || said != null);
+        pseudoClassStateChanged(IDLE, !title.isVisible());
         Widgets.show(scroll, hasCards && said == null);
         sentence.setText(
                 said != null
                         ? said.sentence()
-                        : messages.text(hasCards ? "map.trayBack" : invitation));
+                        : messages.text(hasCards ? "map.trayBack" : "frame.trayEmpty"));
         boolean explains = !(low || past) || !hasCards || said != null;
         Widgets.show(sentence, explains);
         sentence.setMaxWidth(said == null && hasCards ? 190 : Double.MAX_VALUE);

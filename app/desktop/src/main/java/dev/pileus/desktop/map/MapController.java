@@ -1,10 +1,10 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
-import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
@@ -25,23 +25,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 
 /// Controls the map view: renders the cluster's members on the map and in the maintenance tray. FX
 /// thread only.
@@ -59,6 +58,8 @@ public final class MapController {
     private final RemovalBin bin;
     private final DropRow dropRow;
     private final MapFooter footer;
+    private final MaintenanceMenu maintenance;
+    private final BooleanProperty previewsFailure = new SimpleBooleanProperty();
     private final RaftPanel raft;
     private final MapSelection selection;
     private Set<InstanceKey> failed = Set.of();
@@ -88,8 +89,6 @@ public final class MapController {
     @FXML private Button zoom;
     @FXML private Button add;
     @FXML private Button form;
-    @FXML private Button maintain;
-    @FXML private Button balance;
     @FXML private Label summary;
     @FXML private VBox alone;
     @FXML private VBox loading;
@@ -127,7 +126,8 @@ public final class MapController {
         this.tray = new MaintenanceTray(messages, () -> new TrayCard(texts, colours));
         this.bin = new RemovalBin(messages);
         this.dropRow = new DropRow(tray, bin);
-        this.footer = new MapFooter(messages);
+        this.footer = new MapFooter(messages, previewsFailure);
+        this.maintenance = new MaintenanceMenu(messages, menu, previewsFailure);
         this.raft = new RaftPanel(messages);
         this.selection = new MapSelection(actions, this::refresh);
     }
@@ -137,9 +137,15 @@ public final class MapController {
         VBox.setVgrow(stage, Priority.ALWAYS);
         VBox.setMargin(raft, new Insets(0, 0, 10, 0));
         raft.managedProperty().bind(raft.visibleProperty());
-        content.getChildren().addAll(raft, stage, footer, stage.room().bar(), dropRow);
+        VBox.setMargin(dropRow, new Insets(8, 0, 0, 0));
+        content.getChildren().addAll(raft, stage, dropRow, footer);
+        footer.getChildren().add(zooming);
+        toolbar.getChildren().add(toolbar.getChildren().indexOf(add), maintenance);
+        // The width changes during a layout pass, which would drop the request for another.
+        toolbar.widthProperty()
+                .subscribe(width -> FxThread.later(() -> maintenance.fitInto(width.doubleValue())));
         root.heightProperty().subscribe(height -> dropRow.fitInto(height.doubleValue()));
-        footer.previewsFailure().subscribe(this::showSelection);
+        previewsFailure.subscribe(this::showSelection);
         new LaneSwitch(
                         Map.of(
                                 LaneMode.FAILURE_DOMAINS,
@@ -151,19 +157,14 @@ public final class MapController {
                 .bind(lanes, lifetime);
         lifetime.follow(lanes, this::showLanes);
         stage.onCameraMoved(() -> zoom.setText(messages.quantities().share(stage.camera().zoom())));
-        new ZoomPlacement(toolbar, footer, zooming, maintain, balance, add).install();
         var gap = (Pane) summary.getParent();
         summary.visibleProperty().bind(gap.widthProperty().greaterThan(summary.widthProperty()));
-        stage.room().size().subscribe((_, _) -> refresh());
+        stage.room().subscribe((_, _) -> refresh());
 
         var places = new MapGestures.Places(root, dragLayer, stage, tray, bin, newDomain);
         new MapGestures(places, lanes::get, selection, texts, actions, this::refresh).install();
         new MapKeys(root, stage, tray, selection).install();
         lifetime.follow(look.palette(), _ -> repaint());
-        maintain.setGraphic(Icons.of(MaterialDesignU.UPDATE));
-        maintain.setContentDisplay(ContentDisplay.TEXT_ONLY);
-        maintain.setOnMouseEntered(
-                _ -> maintain.setTooltip(new Tooltip(maintain.getAccessibleText())));
         offerToGrow();
         new MapMenu(messages, menu)
                 .installOn(
@@ -186,18 +187,16 @@ public final class MapController {
         content.getChildren().add(1, node);
     }
 
-    /// Adds a node at the bottom of the map view, below the maintenance tray.
-    void addBelow(Node node) {
-        content.getChildren().add(node);
+    /// Adds the time slider below the maintenance tray, and the button that shows and hides it.
+    void addSlider(Node slider, BooleanProperty sliderShown) {
+        content.getChildren().add(content.getChildren().indexOf(footer), slider);
+        footer.offerSlider(sliderShown, lifetime);
     }
 
     /// Adds a node directly below the lanes.
     void addBar(Node node) {
-        content.getChildren().add(content.getChildren().indexOf(footer), node);
-    }
-
-    MapRoom room() {
-        return stage.room();
+        VBox.setMargin(node, new Insets(8, 0, 0, 0));
+        content.getChildren().add(content.getChildren().indexOf(dropRow), node);
     }
 
     /// Draws proposed moves on the cards.
@@ -225,7 +224,6 @@ public final class MapController {
         }
         pastLabels.show(past);
         selection.lock(past.isPresent());
-        footer.offerPreview(past.isEmpty());
         raft.setVisible(lanes.get() == LaneMode.RAFT && past.isEmpty());
         if (past.isEmpty()) {
             show(shown);
@@ -234,7 +232,7 @@ public final class MapController {
         summary.setText("");
         alone.setVisible(false);
         loading.setVisible(false);
-        List.of(stage, tray, footer)
+        List.of(stage, tray, zooming)
                 .forEach(part -> part.setVisible(!past.get().cards().isEmpty()));
         offerToGrow();
         refresh();
@@ -267,7 +265,7 @@ public final class MapController {
         alone.setVisible(isAlone);
         stage.setVisible(!isAlone);
         tray.setVisible(!isAlone);
-        footer.setVisible(!isAlone && !cards.isEmpty());
+        zooming.setVisible(!isAlone && !cards.isEmpty());
         loading.setVisible(
                 !isAlone
                         && image.pending().contains(Part.MEMBERS)
@@ -284,20 +282,16 @@ public final class MapController {
     private void offerToGrow() {
         menu.offer(add, MapMenu.ADD, messages);
         menu.offer(form, "cluster.form", messages);
-        menu.offer(maintain, MapMenu.MAINTAIN, messages);
-        menu.offer(balance, MapView.BALANCE, messages);
+        Widgets.show(maintenance, past.isEmpty() && shown.cluster().enabled());
         if (past.isPresent()) {
-            for (var button : List.of(add, form, maintain, balance)) {
-                Widgets.show(button, false);
-            }
+            Widgets.show(add, false);
+            Widgets.show(form, false);
         }
     }
 
     private void showLanes(LaneMode mode) {
         raft.setVisible(mode == LaneMode.RAFT && past.isEmpty());
-        columns = 0;
-        refresh();
-        stage.resetZoom();
+        fit();
     }
 
     /// Returns the map's content for `--dump`, read from its JavaFX nodes.
@@ -307,9 +301,9 @@ public final class MapController {
 
     @FXML
     void fit() {
+        stage.fit();
         columns = 0;
         refresh();
-        stage.fit();
     }
 
     @FXML
@@ -333,7 +327,7 @@ public final class MapController {
     }
 
     private MapLayout.Viewport viewport() {
-        var size = stage.room().size().get();
+        var size = stage.room().getValue();
         return new MapLayout.Viewport(size.getWidth(), size.getHeight(), columns);
     }
 
@@ -347,18 +341,21 @@ public final class MapController {
         var resting =
                 map.cards().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.showPast(resting, map.marks(), dropRow.isLow());
-        dropRow.fold((dropRow.isLow() || map.outage().isPresent()) && resting.isEmpty());
+        dropRow.fitToTray();
+        Widgets.show(dropRow, !resting.isEmpty());
         var view = viewport();
         var layout = MapLayout.of(lanes.get(), map.cards(), List.of(), List.of(), view);
         stage.showPast(layout, map);
-        footer.show(stage.edges(), "");
+        footer.showPreview(false);
+        footer.show(explainedEdges(), "");
     }
 
     private void drawPresent() {
-        dropRow.fold(false);
         var resting =
                 cards.values().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.show(resting, selection.members(), underway, Restarts.in(shown), dropRow.isLow());
+        dropRow.fitToTray();
+        Widgets.show(dropRow, true);
         var view = viewport();
         var layout =
                 MapLayout.of(
@@ -393,7 +390,7 @@ public final class MapController {
         var members = selection.members();
         var failure = FailureMarks.NONE;
         var remark = footer.remarkOn(shown, facts.moves().copying());
-        if (footer.previewsFailure().get()
+        if (previewsFailure.get()
                 && !members.isEmpty()
                 && !shown.pending().contains(Part.INSTANCES)) {
             var impact = FailureImpact.of(shown, members);
@@ -401,6 +398,12 @@ public final class MapController {
             remark = messages.text(WhatIf.of(shown, members, impact).sentences());
         }
         stage.select(members, selection.instances(), failure);
-        footer.show(stage.edges(), remark);
+        footer.showPreview(previewsFailure.get());
+        footer.show(explainedEdges(), remark);
+    }
+
+    /// Returns the edges that need a legend, which are those of the Raft view.
+    private List<EdgeLine.Edge> explainedEdges() {
+        return lanes.get() == LaneMode.RAFT ? stage.edges() : List.of();
     }
 }

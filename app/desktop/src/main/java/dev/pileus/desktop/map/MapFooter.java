@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
@@ -19,8 +20,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.shape.Line;
 
-/// The line below the map: the legend of the replication edges or a remark in its place, and the
-/// toggle that previews the failure of the selected members.
+/// The line at the bottom of the map: a remark or the legend of the Raft view, and the controls
+/// that change how the map is shown.
 final class MapFooter extends HBox {
     private static final double HEIGHT = 28;
 
@@ -31,7 +32,7 @@ final class MapFooter extends HBox {
     private final Label broken;
     private final ToggleButton whatIf;
 
-    MapFooter(Messages messages) {
+    MapFooter(Messages messages, BooleanProperty previewsFailure) {
         super(4);
         this.messages = messages;
         getStyleClass().addAll("map-footer", "view-toolbar");
@@ -51,6 +52,8 @@ final class MapFooter extends HBox {
         wholeRemark.textProperty().bind(remark.textProperty());
         whatIf = new ToggleButton(messages.text("inspector.fails"));
         whatIf.setId("map-what-if");
+        whatIf.selectedProperty().bindBidirectional(previewsFailure);
+        whatIf.managedProperty().bind(whatIf.visibleProperty());
         whatIf.setMinWidth(USE_PREF_SIZE);
         // Leaves the legend out where it does not fit.
         var whole = new HBox(legend);
@@ -74,13 +77,19 @@ final class MapFooter extends HBox {
         return new Label(text, line);
     }
 
-    /// Whether the map previews the failure of the selected members.
-    BooleanProperty previewsFailure() {
-        return whatIf.selectedProperty();
+    /// Shows or hides the button that ends the preview of a failure.
+    void showPreview(boolean previewing) {
+        whatIf.setVisible(previewing);
     }
 
-    void offerPreview(boolean offered) {
-        whatIf.setVisible(offered);
+    /// Adds the button that shows and hides the time slider, before the zoom buttons.
+    void offerSlider(BooleanProperty shown, Lifetime lifetime) {
+        var slider = new ToggleButton(messages.text("timeline.slider"));
+        slider.setId("map-slider");
+        slider.setMinWidth(USE_PREF_SIZE);
+        slider.setOnAction(_ -> shown.set(slider.isSelected()));
+        lifetime.follow(shown, slider::setSelected);
+        getChildren().add(getChildren().indexOf(whatIf) + 1, slider);
     }
 
     /// Returns what there is to say while no failure is marked; empty for nothing.

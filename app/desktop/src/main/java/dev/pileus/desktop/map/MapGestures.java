@@ -38,6 +38,10 @@ final class MapGestures {
     private @Nullable DragFeedback feedback;
     private @Nullable Point2D panFrom;
 
+    /// What the first press of a click or double click has hit. The inspector may open after it,
+    /// which moves the cards under the pointer.
+    private @Nullable DraggedItem hit;
+
     /// The nodes of the map that take part in mouse gestures.
     ///
     /// @param dragLayer the topmost layer, which holds the drag image
@@ -104,7 +108,8 @@ final class MapGestures {
             return;
         }
         var point = scenePoint(event);
-        drag = selection.isLocked() ? null : dragAt(point);
+        hit = event.getClickCount() > 1 && hit != null ? hit.pressedAgain(point) : dragAt(point);
+        drag = selection.isLocked() ? null : hit;
         if (drag == null && isOver(stage, point) && !stage.isExpectedAt(point)) {
             panFrom = point;
         }
@@ -154,15 +159,7 @@ final class MapGestures {
             feedback = new DragFeedback(places, actions, drag, lanes.get());
         }
         if (feedback != null) {
-            scrollTowards(stage.sceneToLocal(point));
             feedback.aim(point, targetAt(drag, point, event.isShiftDown()));
-        }
-    }
-
-    /// Scrolls to the covered part of the map while something is dragged past one of its sides.
-    private void scrollTowards(Point2D local) {
-        if (local.getY() >= 0 && local.getY() <= stage.getHeight()) {
-            stage.room().scroll(local.getX() - Math.clamp(local.getX(), 0, stage.getWidth()));
         }
     }
 
@@ -248,20 +245,27 @@ final class MapGestures {
     }
 
     private void clicked(MouseEvent event) {
-        if (selection.isLocked() || !event.isStillSincePress() || isOnExpected(scenePoint(event))) {
+        if (selection.isLocked()
+                || event.getButton() != MouseButton.PRIMARY
+                || !event.isStillSincePress()
+                || (hit == null && isOnExpected(scenePoint(event)))) {
             return;
         }
-        var tapped = cardAt(scenePoint(event));
-        if (tapped.isPresent() && event.getClickCount() == 2) {
-            stage.dotAt(scenePoint(event))
-                    .map(InstanceDot::key)
-                    .ifPresentOrElse(
-                            selection::inspect, () -> selection.inspect(tapped.get().member()));
-        } else if (tapped.isEmpty() && isOver(stage, scenePoint(event))) {
+        if (hit != null && event.getClickCount() == 2) {
+            inspect(hit);
+        } else if (hit == null && isOver(stage, scenePoint(event))) {
             selection.clear();
             if (event.getClickCount() == 2) {
                 domainAt(scenePoint(event)).ifPresent(actions::addMember);
             }
+        }
+    }
+
+    private void inspect(DraggedItem clicked) {
+        if (clicked.subject() instanceof Entity.Instance(var project, var name)) {
+            selection.inspect(new InstanceKey(project, name));
+        } else {
+            selection.inspect(clicked.member());
         }
     }
 

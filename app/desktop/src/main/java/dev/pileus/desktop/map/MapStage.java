@@ -10,15 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Point2D;
-import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Rectangle;
@@ -37,9 +35,10 @@ final class MapStage extends Region {
     private final MarksCanvas marks;
     private final Affine transform = new Affine();
     private final CardPool pool;
-    private final BooleanProperty fitted = new SimpleBooleanProperty(true);
-    private final MapRoom room = new MapRoom(this);
+    private final ObjectProperty<Dimension2D> room =
+            new SimpleObjectProperty<>(new Dimension2D(0, 0));
     private final ObjectProperty<List<InstanceKey>> listed = new SimpleObjectProperty<>(List.of());
+    private boolean fitted = true;
     private MapLayout layout = MapLayout.EMPTY;
     private Camera camera = Camera.START;
     private Runnable cameraMoved = () -> {};
@@ -65,7 +64,7 @@ final class MapStage extends Region {
         facts = CardFacts.none(texts);
         pool = new CardPool(cardLayer, newCard);
         marks = new MarksCanvas(colours);
-        getStyleClass().add("map-stage");
+        getStyleClass().addAll("map-stage", "tracks-clicks");
         world.getTransforms().add(transform);
         world.setManaged(false);
         // Lets clicks between the cards through to the buttons of expected members.
@@ -76,9 +75,7 @@ final class MapStage extends Region {
         clip.widthProperty().bind(widthProperty());
         clip.heightProperty().bind(heightProperty());
         setClip(clip);
-        widthProperty().subscribe(this::resized);
-        heightProperty().subscribe(this::resized);
-        room.bar().valueProperty().subscribe(this::scrolled);
+        layoutBoundsProperty().subscribe((_, _) -> resized());
         sceneProperty().subscribe((_, _) -> pool.trim(List.of()));
     }
 
@@ -109,25 +106,16 @@ final class MapStage extends Region {
         edgeLayer.show(layout);
         edgeLayer.hideOf(lifted);
         expectedLayer.show(layout);
-        if (fitted.get()) {
-            camera = fittedCamera();
+        if (fitted) {
+            camera = Camera.fit(layout, getWidth(), getHeight());
         }
         applyCamera();
         pool.trim(layout.places());
     }
 
-    private Camera fittedCamera() {
-        return unscrolledCamera().moved(-room.bar().getValue(), 0);
-    }
-
-    private Camera unscrolledCamera() {
-        var size = room.size().get();
-        return fitted.get()
-                ? Camera.fit(layout, size.getWidth(), size.getHeight())
-                : camera.moved(room.bar().getValue(), 0);
-    }
-
-    MapRoom room() {
+    /// Returns the size for which the map is laid out. It follows this region's size only while the
+    /// whole map is shown, so that the cards of a zoomed map stay in place.
+    ObservableValue<Dimension2D> room() {
         return room;
     }
 
@@ -158,29 +146,19 @@ final class MapStage extends Region {
 
     /// Shows the whole map, and keeps doing so when the window or the map changes.
     void fit() {
-        room.uncover();
-        resetZoom();
-    }
-
-    /// Fits the map to its room, of which the inspector may cover a part.
-    void resetZoom() {
-        fitted.set(true);
+        fitted = true;
         resized();
-        room.revealSoon(this::selectedCard);
     }
 
     void lookThrough(Camera newCamera) {
-        fitted.set(false);
-        room.cancelReveal();
+        fitted = false;
         camera = newCamera;
         applyCamera();
     }
 
     /// Moves the map with the pointer, unless all of it is shown.
     void pan(double dx, double dy) {
-        if (fitted.get()) {
-            room.scroll(-dx);
-        } else {
+        if (!fitted) {
             lookThrough(camera.panned(dx, dy, layout, getWidth(), getHeight()));
         }
     }
@@ -200,23 +178,18 @@ final class MapStage extends Region {
     ///
     /// @param newFailure how the failure of those members would affect each member
     void select(Set<String> members, Set<InstanceKey> instances, FailureMarks newFailure) {
-        boolean changed = !members.equals(selected) || !instances.equals(marked);
         failure = newFailure;
         selected = members;
         marked = instances;
         applyCamera();
-        if (changed) {
-            room.revealSoon(this::selectedCard);
-        }
     }
 
-    /// Returns the bounds of the first card with something selected, in the unscrolled stage.
-    private Optional<Rectangle2D> selectedCard() {
+    /// Returns the first card with something selected.
+    private Optional<MapLayout.Place> selectedCard() {
         var members = selected.isEmpty() ? facts.locations(marked) : selected;
         return layout.places().stream()
                 .filter(place -> members.contains(place.card().member()))
-                .findFirst()
-                .map(place -> unscrolledCamera().toScreen(place.bounds()));
+                .findFirst();
     }
 
     void lift(@Nullable String member) {
@@ -279,9 +252,7 @@ final class MapStage extends Region {
         var shown = camera.toScreen(place.bounds());
         var dx = overlap(shown.getMinX(), shown.getMaxX(), getWidth());
         var dy = overlap(shown.getMinY(), shown.getMaxY(), getHeight());
-        if (fitted.get()) {
-            room.scroll(-dx);
-        } else if (dx != 0 || dy != 0) {
+        if (!fitted && (dx != 0 || dy != 0)) {
             lookThrough(camera.moved(dx, dy));
         }
     }
@@ -293,16 +264,14 @@ final class MapStage extends Region {
         return to > size ? Math.max(size - to, -from) : 0;
     }
 
-    private void scrolled(Number from, Number to) {
-        camera = camera.moved(from.doubleValue() - to.doubleValue(), 0);
-        resized();
-    }
-
     private void resized() {
         marks.setWidth(getWidth());
         marks.setHeight(getHeight());
-        if (fitted.get()) {
-            camera = fittedCamera();
+        if (fitted) {
+            room.set(new Dimension2D(getWidth(), getHeight()));
+            camera = Camera.fit(layout, getWidth(), getHeight());
+        } else {
+            selectedCard().ifPresent(this::reveal);
         }
         applyCamera();
     }
@@ -327,11 +296,7 @@ final class MapStage extends Region {
     }
 
     private void showCards(Detail detail) {
-        var size = room.size().get();
-        var sight =
-                fitted.get()
-                        ? unscrolledCamera().visible(size.getWidth(), size.getHeight())
-                        : camera.visible(getWidth(), getHeight());
+        var sight = camera.visible(getWidth(), getHeight());
         var inSight =
                 layout.places().stream().filter(place -> place.bounds().intersects(sight)).toList();
         pool.keep(new HashSet<>(inSight.stream().map(CardPool.Key::of).toList()));

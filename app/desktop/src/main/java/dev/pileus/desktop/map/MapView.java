@@ -28,8 +28,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +53,9 @@ public final class MapView implements Content {
             new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<OutageMap>> outage =
             new SimpleObjectProperty<>(Optional.empty());
+    private final BooleanProperty sliderShown = new SimpleBooleanProperty();
     private final List<Content> above = new ArrayList<>();
-    private Optional<Content> below = Optional.empty();
+    private Optional<Content> slider = Optional.empty();
     private Optional<BalancePreview> balance = Optional.empty();
     private @Nullable MapController drawn;
 
@@ -72,9 +75,14 @@ public final class MapView implements Content {
         return outage;
     }
 
-    /// Sets the content shown below the map; call it before the map is opened.
-    public void showBelow(Content content) {
-        below = Optional.of(content);
+    /// Sets the time slider; call it before the map is opened.
+    public void offerSlider(Content content) {
+        slider = Optional.of(content);
+    }
+
+    /// Returns whether the time slider is wanted, which a button below the map switches.
+    public BooleanProperty sliderShown() {
+        return sliderShown;
     }
 
     /// Returns the property with the past cluster state that the map shows; empty while it shows
@@ -150,8 +158,7 @@ public final class MapView implements Content {
                 new MapController(
                         messages, shell.look(), actions, shell.actions(), lanes, lifetime);
         var node = Screens.MAP_VIEW.open(messages, map);
-        map.room().coverBy(shell.views().coveredWidth()::get);
-        below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
+        slider.ifPresent(content -> map.addSlider(content.open(messages, lifetime), sliderShown));
         above.forEach(content -> map.addAbove(content.open(messages, lifetime)));
         drawn = map;
         lifetime.atEnd(() -> drawn = null);

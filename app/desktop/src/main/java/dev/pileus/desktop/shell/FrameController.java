@@ -14,6 +14,9 @@ import javafx.beans.property.SimpleDoubleProperty;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
@@ -62,7 +65,7 @@ final class FrameController {
         right = new EdgePane(across, inspector, begin.inspectorWidth());
         bottom = new EdgePane(down, activity, begin.activityHeight());
         dock = new InspectorDock(right, view, lifetime);
-        shell.views().coveredWidth().bind(across.widthProperty().subtract(down.widthProperty()));
+        body.addEventHandler(KeyEvent.KEY_PRESSED, this::closeInspector);
         tabbed.getChildren().addFirst(new ViewTabs(shell.views(), messages, lifetime));
         lifetime.follow(shell.views().shown(), this::show);
         followPage();
@@ -147,6 +150,19 @@ final class FrameController {
                 shell.selection().entity().get().isEmpty()
                         || shell.views().page().get().isPresent();
         dock.show(shell.inspectorNeeded().get() || (shell.inspectorOpen().get() && !empty));
+    }
+
+    /// Closes the inspector on Esc by clearing the selection, unless a text is being edited.
+    private void closeInspector(KeyEvent key) {
+        if (key.getCode() == KeyCode.ESCAPE
+                && !(key.getTarget() instanceof TextInputControl)
+                && shell.selection().entity().get().isPresent()
+                && shell.views().page().get().isEmpty()
+                && shell.dialog().get().isEmpty()) {
+            shell.selection().clear();
+            key.consume();
+            FxThread.later(this::goHome);
+        }
     }
 
     private void show(Optional<View> wanted) {

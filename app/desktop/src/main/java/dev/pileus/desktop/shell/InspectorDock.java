@@ -2,6 +2,8 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.PauseTransition;
 import javafx.scene.Node;
@@ -15,6 +17,10 @@ import javafx.util.Duration;
 final class InspectorDock {
     /// The default double click interval of Windows and macOS. JavaFX does not offer the system's.
     private static final Duration DOUBLE_CLICK = Duration.millis(500);
+
+    /// The style class of a node that directs a second click to the target of the first, so that
+    /// its content may move in between.
+    private static final String TRACKS_CLICKS = "tracks-clicks";
 
     private final EdgePane pane;
     private final Region view;
@@ -46,7 +52,12 @@ final class InspectorDock {
         secondClick.stop();
         pressed = event.getButton() == MouseButton.PRIMARY;
         pointerX = event.getX();
-        target = event.getTarget() instanceof Node node ? node : view;
+        var clicked = event.getTarget() instanceof Node node ? node : view;
+        target =
+                Stream.iterate(clicked, Objects::nonNull, Node::getParent)
+                        .filter(node -> node.getStyleClass().contains(TRACKS_CLICKS))
+                        .findFirst()
+                        .orElse(clicked);
         update();
     }
 

@@ -8,10 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -25,7 +23,6 @@ public final class Views {
     private final ObservableList<View> readOnly = FXCollections.unmodifiableObservableList(all);
     private final ReadOnlyObjectWrapper<Optional<View>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final DoubleProperty coveredWidth = new SimpleDoubleProperty();
     private View.Place wanted = View.Place.MAP;
 
     private final ReadOnlyObjectWrapper<Optional<EntityPage>> page =
@@ -37,11 +34,6 @@ public final class Views {
     /// @param tab the ID of the selected tab; any other value selects the first
     public record EntityPage(
             Subject subject, View.Place home, StringProperty tab, Content content) {}
-
-    /// Returns the width in pixels that the inspector takes from the view; 0 while it is closed.
-    public DoubleProperty coveredWidth() {
-        return coveredWidth;
-    }
 
     /// Adds a view until `owner` ends. It is shown at once if it is the first one, or if it was
     /// requested before it was added.

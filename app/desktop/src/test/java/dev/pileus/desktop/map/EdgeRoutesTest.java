@@ -2,7 +2,6 @@ package dev.pileus.desktop.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.map.EdgeLine.Edge;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ class EdgeRoutesTest {
 
     @ParameterizedTest
     @EnumSource(LaneMode.class)
-    void everyEdgeJoinsItsCardsAndRunsBehindNone(LaneMode mode) {
+    void everyEdgeJoinsItsCardsAndFramesNone(LaneMode mode) {
         var random = new Random(7);
         int checked = 0;
         for (int round = 0; round < LAYOUTS; round++) {
@@ -32,14 +31,15 @@ class EdgeRoutesTest {
                                     layout.expected().stream().map(MapLayout.ExpectedPlace::bounds))
                             .toList();
             var map = new Rectangle2D(0, 0, layout.width(), layout.height());
-            for (var route : EdgeRoutes.of(Edge.of(layout)).entrySet()) {
+            for (var route : EdgeRoutes.of(layout).entrySet()) {
                 var corners = route.getValue();
                 assertThat(route.getKey().from().bounds().contains(corners.getFirst())).isTrue();
                 assertThat(route.getKey().to().bounds().contains(corners.getLast())).isTrue();
                 assertThat(corners).allMatch(map::contains);
                 for (int i = 1; i < corners.size(); i++) {
                     var segment = box(corners.get(i - 1), corners.get(i));
-                    assertThat(cards.stream().filter(card -> crosses(segment, card)))
+                    boolean branch = mode != LaneMode.RAFT && segment.getWidth() == 0;
+                    assertThat(cards.stream().filter(card -> !branch && crosses(segment, card)))
                             .as("layout %d, %s", round, corners)
                             .isEmpty();
                 }
@@ -47,6 +47,22 @@ class EdgeRoutesTest {
             }
         }
         assertThat(checked).isGreaterThan(LAYOUTS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILURE_DOMAINS", "GROUPS"})
+    void linesInLanesShareOneTrunkAndRunAlongNoSide(LaneMode mode) {
+        var random = new Random(11);
+        for (int round = 0; round < LAYOUTS; round++) {
+            var layout = layout(mode, random);
+            var routes = EdgeRoutes.of(layout).values();
+            var middles = layout.places().stream().map(MapLayout.Place::centreX).toList();
+
+            assertThat(routes.stream().map(corners -> corners.get(1).getY()).distinct())
+                    .hasSizeLessThanOrEqualTo(1);
+            assertThat(routes.stream().flatMap(List::stream).map(Point2D::getX))
+                    .allMatch(middles::contains);
+        }
     }
 
     private static MapLayout layout(LaneMode mode, Random random) {

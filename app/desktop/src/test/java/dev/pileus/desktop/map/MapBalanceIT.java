@@ -132,7 +132,7 @@ class MapBalanceIT {
     void aBalancedClusterSaysSo() {
         console.show(PlacementSamples.of(3, "2 more 32", "3 most 38").withInstances(List.of()));
 
-        console.click("#map-balance");
+        console.pick("#map-maintenance", "menu-cluster-balance");
 
         console.awaitSaid("balanced");
         assertThat(console.shows("#balance-review")).isFalse();
@@ -170,7 +170,7 @@ class MapBalanceIT {
     }
 
     private void balance() {
-        console.click("#map-balance");
+        console.pick("#map-maintenance", "menu-cluster-balance");
         console.awaitClickable("#balance-review");
         Desktop.settle();
     }

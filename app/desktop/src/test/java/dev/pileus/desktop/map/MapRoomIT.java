@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.pileus.desktop.CutTexts;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
@@ -10,6 +11,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Reachability;
@@ -17,12 +19,14 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
@@ -43,6 +48,7 @@ class MapRoomIT {
 
     private final SampleConsole console = SampleConsole.usual(settings);
     private final Lifetime lifetime = new Lifetime();
+    private final NotedActions actions = new NotedActions();
 
     @BeforeEach
     void showMap() {
@@ -50,8 +56,7 @@ class MapRoomIT {
                 console.shell()
                         .views()
                         .add(
-                                new MapView(console.shell(), console.cluster(), new NotedActions())
-                                        .view(),
+                                new MapView(console.shell(), console.cluster(), actions).view(),
                                 lifetime));
         Desktop.settle();
     }
@@ -62,87 +67,135 @@ class MapRoomIT {
         console.close();
     }
 
-    @Test
-    void cardsKeepTheirPlaceAndSizeBesideTheInspector() {
-        console.photograph("room-map");
-        assertThat(console.shows("#map-scroll")).isFalse();
-        var card = bounds("#card-node3");
+    @ParameterizedTest
+    @CsvSource({"1378, 833, ENGLISH, LIGHT", "1280, 720, JAPANESE, DARK"})
+    void theLanesNarrowBesideTheInspector(int width, int height, Language language, Theme theme) {
+        console.resize(width, height);
+        Desktop.act(() -> {
+            console.shell().speak(language);
+            console.shell().look().show(theme);
+        });
+        console.photograph("room-map-" + width);
+        var card = bounds("#card-node6");
+        var zoom = bounds(".zooming");
 
-        console.click("#card-node3");
         select();
-        console.awaitSaid("Safe to reboot?");
-        console.photograph("room-held");
-        assertThat(bounds("#card-node3")).isEqualTo(card);
+        console.awaitClickable("#inspector-close");
+        console.photograph("room-inspector-" + width);
+        for (var member : SampleCluster.image().members()) {
+            assertThat(bounds(".map-stage").contains(bounds("#card-" + member.name()))).isTrue();
+        }
+        assertThat(bounds(".map-stage").getMaxX()).isLessThan(bounds("#inspector").getMinX());
+        assertThat(bounds(".zooming").getMinY()).isEqualTo(zoom.getMinY());
 
-        console.robot().moveTo(console.middleOf("#inspector"));
+        console.click("#inspector-close");
+        assertThat(console.shows("#inspector")).isFalse();
+        assertThat(bounds("#card-node6")).isEqualTo(card);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1378, 833", "1280, 720"})
+    void threeMembersKeepTheirRowsBesideTheInspector(int width, int height) {
+        console.resize(width, height);
+        console.show(SampleCluster.without("node2", "node4", "node6"));
+
+        select();
+        console.photograph("room-three-" + width);
+
+        assertThat(console.shows("#card-node5 .instance-row")).isTrue();
+        assertThat(FxThread.ask(() -> CutTexts.in(console.node("#view")))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MAP", "MEMBERS"})
+    void escapeClosesTheInspectorUntilTheNextSelection(View.Place place) {
+        Desktop.act(() -> console.shell().views().show(place));
+        select();
+        console.awaitClickable("#inspector-close");
+
+        console.robot().push(KeyCode.ESCAPE);
         Desktop.settle();
-        assertThat(bounds("#card-node3")).isEqualTo(card);
-        assertThat(console.shows("#map-scroll")).isTrue();
+        assertThat(console.shows("#inspector")).isFalse();
 
-        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
-        console.photograph("room-scrolled");
-        assertThat(bounds("#card-node6").getMaxX()).isLessThan(bounds("#inspector").getMinX());
-        assertThat(bounds("#card-node3").getWidth()).isCloseTo(card.getWidth(), within(0.01));
-
-        Desktop.act(() -> console.shell().selection().clear());
-        Desktop.settle();
-        assertThat(bounds("#card-node3")).isEqualTo(card);
+        select();
+        assertThat(console.shows("#inspector")).isTrue();
     }
 
     @Test
-    void aZoomedMapScrollsToTheSelectedCardAndBack() {
-        Desktop.act(() -> ((MapStage) console.scene().lookup(".map-stage")).zoom(0.8));
-        console.robot().moveTo(console.middleOf("#search"));
+    void aZoomedMapKeepsItsCardsAndPansToTheSelectedOne() {
+        Desktop.act(() -> ((MapStage) console.scene().lookup(".map-stage")).zoom(0.9));
         var card = bounds("#card-node6");
 
         Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
         console.awaitSaid("Safe to reboot?");
         console.photograph("room-zoomed");
+
         assertThat(bounds(".map-stage").contains(card)).isFalse();
-        assertThat(bounds(".map-stage").contains(bounds("#card-node6"))).isTrue();
-        assertThat(console.shows("#map-scroll")).isTrue();
-
-        Desktop.act(() -> console.shell().selection().clear());
-        Desktop.settle();
-        assertThat(bounds("#card-node6").getMinX()).isCloseTo(card.getMinX(), within(0.01));
+        assertThat(bounds("#card-node6").getMaxX()).isLessThan(bounds("#inspector").getMinX());
+        assertThat(bounds("#card-node6").getWidth()).isCloseTo(card.getWidth(), within(0.01));
     }
 
     @Test
-    void aDragPastTheSideAndFitReachTheCoveredCards() {
+    void aDoubleClickStaysWithTheCardThatMovesAwayAfterTheFirstClick() {
+        var card = bounds("#card-node3");
+        var point = new Point2D(card.getMaxX() - 20, card.getMinY() + 12);
+
+        console.robot().moveTo(point);
+        click(point, 1);
         select();
-        console.awaitSaid("Safe to reboot?");
-        var map = bounds(".map-stage");
-        assertThat(map.contains(bounds("#card-node6"))).isFalse();
+        assertThat(bounds("#card-node3").contains(point)).isFalse();
+        click(point, 2);
 
-        console.robot().moveTo(console.middleOf("#card-node3")).press(MouseButton.PRIMARY);
-        console.robot()
-                .robotContext()
-                .getMouseRobot()
-                .move(new Point2D(map.getMaxX() + 345, map.getCenterY()));
-        console.robot().release(MouseButton.PRIMARY);
-        Desktop.settle();
-        assertThat(map.contains(bounds("#card-node6"))).isTrue();
+        assertThat(FxThread.ask(() -> List.copyOf(actions.asked())))
+                .containsExactly("select node3", "select node3", "inspect node3");
+    }
 
-        console.click("#map-fit");
-        assertThat(map.contains(bounds("#card-node1"))).isTrue();
-        assertThat(map.contains(bounds("#card-node6"))).isTrue();
+    /// Sends a click with a given count, however long the previous one is ago.
+    private void click(Point2D screen, int count) {
+        var stage = console.node(".map-stage");
+        for (var type :
+                List.of(
+                        MouseEvent.MOUSE_PRESSED,
+                        MouseEvent.MOUSE_RELEASED,
+                        MouseEvent.MOUSE_CLICKED)) {
+            Desktop.act(() -> {
+                var at = stage.localToScene(stage.screenToLocal(screen));
+                stage.fireEvent(
+                        new MouseEvent(
+                                type,
+                                at.getX(),
+                                at.getY(),
+                                screen.getX(),
+                                screen.getY(),
+                                MouseButton.PRIMARY,
+                                count,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                true,
+                                null));
+            });
+        }
     }
 
     @Test
-    void lanesHaveOneSizeWithAndWithoutTheInspector() {
-        var byDomain = bounds("#card-node6");
-        console.click("#byGroup");
-        var byGroup = bounds("#card-node6");
-        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
-        console.awaitSaid("Safe to reboot?");
+    void theTrayIsOneLineUntilItHoldsAMember() {
+        assertThat(bounds("#maintenance-tray").getHeight()).isLessThan(32);
+        assertThat(console.says("Drag a member here to evacuate it.")).isTrue();
+        var zoom = bounds(".zooming");
 
-        console.click("#byDomain");
-        console.photograph("room-lanes");
-        assertThat(bounds("#card-node6").getWidth()).isCloseTo(byDomain.getWidth(), within(0.01));
-        assertThat(bounds(".map-stage").contains(bounds("#card-node6"))).isTrue();
+        console.show(SampleCluster.evacuated("node2"));
+        console.photograph("room-tray");
 
-        console.click("#byGroup");
-        assertThat(bounds("#card-node6").getWidth()).isCloseTo(byGroup.getWidth(), within(0.01));
+        assertThat(bounds("#maintenance-tray").contains(bounds(".tray-card"))).isTrue();
+        assertThat(bounds(".map-stage").intersects(bounds("#maintenance-tray"))).isFalse();
+        assertThat(bounds(".zooming")).isEqualTo(zoom);
     }
 
     @Test

@@ -187,7 +187,9 @@ class MapStatesIT {
     void marksWhatAFailureWouldAffect() {
         try (var window = new MapWindow()) {
             window.show(SampleCluster.image());
-            robot.clickOn(window.middleOf("#map-what-if")).clickOn(window.onCard("node3", 60, 20));
+            assertThat(window.shows("#map-what-if")).isFalse();
+            robot.clickOn(window.middleOf("#map-maintenance")).clickOn("#menu-what-if");
+            robot.clickOn(window.onCard("node3", 60, 20));
             window.photograph("map-what-if");
             assertThat(window.texts("#card-node3 .card-tag")).containsExactly("8 stop");
             assertThat(window.texts("#card-node4 .card-tag")).containsExactly("promoted");

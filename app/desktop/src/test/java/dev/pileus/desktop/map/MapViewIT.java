@@ -56,7 +56,7 @@ class MapViewIT {
     @BeforeEach
     void open() {
         FxThread.run(() -> {
-            var scene = new Scene(Screens.MAP_VIEW.open(messages, map), 904, 642);
+            var scene = new Scene(Screens.MAP_VIEW.open(messages, map), 904, 582);
             look.dress(scene, lifetime);
             stage.setScene(scene);
             stage.show();

@@ -32,7 +32,7 @@ final class MapWindow implements AutoCloseable {
     private final MapController map;
 
     MapWindow() {
-        this(Language.ENGLISH, Theme.LIGHT, 904, 642);
+        this(Language.ENGLISH, Theme.LIGHT, 904, 582);
     }
 
     MapWindow(Language language, Theme theme, double width, double height) {

@@ -133,6 +133,9 @@ class TimeSliderIT {
             shell.views().add(map.view(), lifetime);
             history.follow(shown);
         });
+        Desktop.settle();
+        assertThat(console.shows("#timeline")).isFalse();
+        console.click("#map-slider");
     }
 
     private void open(String size) {
@@ -210,7 +213,7 @@ class TimeSliderIT {
         assertThat(FxThread.ask(() -> List.copyOf(Window.getWindows())))
                 .noneMatch(ContextMenu.class::isInstance);
         assertThat(console.says("Safe to reboot?")).isFalse();
-        assertThat(console.shows("#map-what-if")).isFalse();
+        assertThat(console.shows("#map-maintenance")).isFalse();
         console.click("#byRaft");
         assertThat(console.shows(".raft-figure")).isFalse();
 
@@ -268,6 +271,19 @@ class TimeSliderIT {
     }
 
     @Test
+    void hidingTheSliderReturnsToThePresentAndAPastMomentShowsIt() {
+        open("1440x900");
+        show(BEFORE_EVACUATION, "The map at 13:52:00 today");
+
+        console.click("#map-slider");
+        awaitLive();
+        assertThat(console.shows(SLIDER)).isFalse();
+
+        show(BEFORE_EVACUATION, "The map at 13:52:00 today");
+        assertThat(console.shows(SLIDER)).isTrue();
+    }
+
+    @Test
     void saysWhyThereIsNoSliderWhileNothingIsRecorded() throws Exception {
         try (var off = recorder(new HistoryStore(folder.resolve("off.db")))) {
             off.turn(false);
@@ -300,7 +316,7 @@ class TimeSliderIT {
         await().atMost(Duration.ofSeconds(45)).until(() -> !console.shows("#map-date"));
         Desktop.settle();
         assertThat(console.shows("#timeline-live")).isFalse();
-        assertThat(console.shows("#map-what-if")).isTrue();
+        assertThat(console.shows("#map-maintenance")).isTrue();
     }
 
     private String text(String selector) {

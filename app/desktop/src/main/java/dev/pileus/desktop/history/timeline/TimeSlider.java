@@ -9,6 +9,7 @@ import dev.pileus.desktop.history.timeline.SliderState.Shown;
 import dev.pileus.desktop.map.MapView;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.history.HistoryRecorder;
@@ -38,9 +39,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /// one clears the selection and replaces the inspector, and a new selection, a dialog or another
 /// view returns to the present.
 public final class TimeSlider {
-    /// The height of the slider's bar in pixels while the map shows the present.
-    private static final double HEIGHT = 34;
-
     /// The space above the slider's bar, in pixels.
     private static final double MARGIN = 6;
 
@@ -60,12 +58,12 @@ public final class TimeSlider {
         this.history = history;
     }
 
-    /// Adds the time slider below the map until `lifetime` ends; call it before the map is opened.
-    /// Only an empty placeholder is built until the history store is available.
+    /// Offers the time slider below the map until `lifetime` ends; call it before the map is
+    /// opened.
     public void offer(InstantSource time, Tasks tasks, Lifetime lifetime) {
         history.addTrack(() -> new TimelineTrack());
         history.showMomentsWith(this::show);
-        map.showBelow(this::open);
+        map.offerSlider(this::open);
         lifetime.follow(
                 history.store(),
                 store -> store.ifPresent(one -> start(one, time, tasks, lifetime)));
@@ -77,23 +75,23 @@ public final class TimeSlider {
         state.get().ifPresent(slider -> slider.show(moment));
     }
 
-    /// Creates the container of the slider's bar. It reserves the bar's height from the start, so
-    /// that the map's cards do not move when the bar appears.
+    /// Creates the container of the slider's bar, which is filled only while the slider is wanted.
     private Node open(Messages messages, Lifetime lifetime) {
         var place = new VBox();
         place.setPadding(new Insets(MARGIN, 0, 0, 0));
         place.setMinSize(0, Region.USE_PREF_SIZE);
-        place.setPrefHeight(HEIGHT + MARGIN);
+        lifetime.follow(map.sliderShown(), wanted -> Widgets.show(place, wanted));
         lifetime.follow(
-                state,
-                started ->
-                        started.ifPresent(slider -> {
-                            var idle = history.state().map(TimeSlider::idle);
-                            place.setPrefHeight(Region.USE_COMPUTED_SIZE);
-                            place.getChildren()
-                                    .setAll(new SliderBar(messages, slider, idle, lifetime));
-                        }));
+                state.when(map.sliderShown()),
+                started -> place.getChildren().setAll(bar(started, messages, lifetime)));
         return place;
+    }
+
+    private Node bar(Optional<SliderState> started, Messages messages, Lifetime lifetime) {
+        var idle = history.state().map(TimeSlider::idle);
+        return started.isPresent()
+                ? new SliderBar(messages, started.get(), idle, lifetime)
+                : Widgets.label(messages.text("timeline.idle"), "quiet-text");
     }
 
     private static Phrase idle(HistoryRecorder.State recorder) {
@@ -139,6 +137,15 @@ public final class TimeSlider {
                 });
         lifetime.follow(shell.selection().entity(), now -> now.ifPresent(_ -> slider.showLive()));
         lifetime.follow(shell.dialog(), now -> now.ifPresent(_ -> slider.showLive()));
+        lifetime.follow(
+                map.sliderShown(),
+                wanted -> {
+                    if (wanted) {
+                        slider.refresh();
+                    } else {
+                        slider.showLive();
+                    }
+                });
         lifetime.follow(slider.shown(), shown -> show(slider, shown, lifetime));
         lifetime.atEnd(() -> map.past().set(Optional.empty()));
         offerActions(slider, lifetime);
@@ -154,6 +161,7 @@ public final class TimeSlider {
             inPast.close();
         } else if (inPast.hasEnded()) {
             inPast = lifetime.child();
+            map.sliderShown().set(true);
             shell.selection().clear();
             var inspector = shell.inspector().get();
             shell.inspector().set(Optional.of(new DifferencePane(slider)));
