@@ -55,7 +55,7 @@ class AllClustersIT {
                                     new IdentityChoice.Files(
                                             LockedKeys.in(Desktop.fresh(settings)))));
 
-            window.click("#way-fleet-show");
+            window.pick("#welcome-more", "way-fleet-show");
             awaitRow(window, "tokyo", "Healthy", "3 of 3", "Incus 7", "directly");
             awaitRow(window, "osaka", "only 1 voter");
             awaitRow(window, "rebuilt", "Unknown since", "certificate has changed");

@@ -38,7 +38,7 @@ class LastClusterIT {
             console.awaitSaid("east was not reopened.");
             console.photograph("welcome-not-reopened");
             assertThat(console.shows("#known-east")).isTrue();
-            console.click("#way-connect-add");
+            console.pick("#welcome-more", "way-connect-add");
             console.awaitSaid("Which server?");
         }
     }
@@ -49,7 +49,7 @@ class LastClusterIT {
         try {
             assertThat(highlighted()).isEqualTo("way-sandbox-up");
             save(directory.resolve("none.socket"));
-            assertThat(highlighted()).isEqualTo("way-connect-add");
+            assertThat(highlighted()).isEqualTo("welcome-connect");
         } finally {
             System.clearProperty(PROGRAM);
         }

@@ -8,39 +8,61 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// Builds the cluster picker's menu: the known clusters, and the actions that add another one.
+/// Builds the cluster picker's menu: the known clusters, and the actions on whole clusters.
 final class ClusterMenu {
     /// ID prefixes of the actions in this menu; all other actions work within a cluster.
     private static final Set<String> ABOUT_CLUSTERS =
             Set.of("connect", "fleet", "token", "sandbox", "cloud", "cluster", "planfile");
 
-    /// The IDs of the actions by group, the most used first: other connections, the open cluster,
-    /// its connection, and new clusters.
-    private static final List<List<String>> GROUPS =
+    /// The groups of this menu's actions. All but the first are submenus.
+    enum Group {
+        USUAL,
+        CLUSTER,
+        CONNECTIONS,
+        NEW;
+
+        static Group of(Action action) {
+            return switch (action.id()) {
+                case "connect.add", "fleet.show" -> USUAL;
+                case "cluster.form", "cloud.build", "sandbox.up" -> NEW;
+                case "planfile.open" -> CLUSTER;
+                default -> action.id().startsWith("cluster.") ? CLUSTER : CONNECTIONS;
+            };
+        }
+    }
+
+    /// The IDs of the actions that lead their groups, the most used first.
+    private static final List<String> LEADING =
             List.of(
-                    List.of("connect.add", "fleet.show", "token.check"),
-                    List.of(
-                            "cluster.diagnose",
-                            "cluster.balance",
-                            "planfile.open",
-                            "cluster.report",
-                            "cluster.certificate",
-                            "cluster.repair"),
-                    List.of("connect.login", "connect.mark", "connect.rename", "connect.logout"),
-                    List.of("cluster.form", "cloud.build", "sandbox.up"));
+                    "connect.add",
+                    "cluster.diagnose",
+                    "cluster.balance",
+                    "planfile.open",
+                    "cluster.report",
+                    "connect.login",
+                    "connect.mark",
+                    "connect.rename",
+                    "connect.edit",
+                    "cluster.form",
+                    "cloud.build");
 
     private final Shell shell;
     private final Messages messages;
@@ -50,29 +72,23 @@ final class ClusterMenu {
         this.messages = messages;
     }
 
-    /// Returns whether an action concerns a cluster other than the open one, such as connecting or
-    /// starting the sandbox.
-    static boolean leadsElsewhere(Action action) {
-        return isListed(action) && !action.id().startsWith("cluster.");
-    }
-
     static boolean isListed(Action action) {
         return ABOUT_CLUSTERS.contains(action.id().split("\\.", 2)[0]);
     }
 
-    /// Returns the offered actions of this menu in groups. Those without a group form the last one.
-    static List<List<Action>> groups(Actions actions) {
-        var remaining = new LinkedHashMap<String, Action>();
-        actions.offeredFor(new Entity.Console()).stream()
+    /// Returns the offered actions of this menu by group, without the empty groups.
+    static Map<Group, List<Action>> groups(Actions actions) {
+        return actions.offeredFor(new Entity.Console()).stream()
                 .filter(ClusterMenu::isListed)
-                .forEach(action -> remaining.put(action.id(), action));
-        var groups = new ArrayList<List<Action>>();
-        for (var ids : GROUPS) {
-            groups.add(ids.stream().map(remaining::remove).filter(Objects::nonNull).toList());
-        }
-        groups.add(List.copyOf(remaining.values()));
-        groups.removeIf(List::isEmpty);
-        return groups;
+                .sorted(Comparator.comparingInt(ClusterMenu::rank))
+                .collect(
+                        Collectors.groupingBy(
+                                Group::of, () -> new EnumMap<>(Group.class), Collectors.toList()));
+    }
+
+    private static int rank(Action action) {
+        int index = LEADING.indexOf(action.id());
+        return index < 0 ? LEADING.size() : index;
     }
 
     ContextMenu fresh() {
@@ -82,13 +98,30 @@ final class ClusterMenu {
                 .sorted(Comparator.comparing(ClusterEntry::origin))
                 .map(this::item)
                 .forEach(menu.getItems()::add);
-        for (var group : groups(shell.actions())) {
-            if (!menu.getItems().isEmpty()) {
-                menu.getItems().add(new SeparatorMenuItem());
-            }
-            group.forEach(action -> menu.getItems().add(command(action)));
+        if (!menu.getItems().isEmpty()) {
+            menu.getItems().add(new SeparatorMenuItem());
         }
+        groups(shell.actions())
+                .forEach((group, actions) -> menu.getItems().addAll(items(group, actions)));
         return menu;
+    }
+
+    private List<MenuItem> items(Group group, List<Action> actions) {
+        var commands = actions.stream().map(this::command).toList();
+        return switch (group) {
+            case USUAL -> commands;
+            case CLUSTER ->
+                    submenu("shell.picker.cluster", MaterialDesignS.SERVER_NETWORK, commands);
+            case CONNECTIONS ->
+                    submenu("shell.picker.connections", MaterialDesignL.LAN_CONNECT, commands);
+            case NEW -> submenu("shell.picker.new", MaterialDesignP.PLUS_BOX_OUTLINE, commands);
+        };
+    }
+
+    private List<MenuItem> submenu(String key, Ikon icon, List<MenuItem> commands) {
+        var menu = new Menu(null, line(Icons.of(icon), label(Phrase.of(key))));
+        menu.getItems().setAll(commands);
+        return List.of(menu);
     }
 
     private MenuItem command(Action action) {

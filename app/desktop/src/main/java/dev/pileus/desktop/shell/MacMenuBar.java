@@ -98,7 +98,7 @@ final class MacMenuBar {
 
     private List<MenuItem> cluster(Messages messages) {
         var items = new ArrayList<MenuItem>();
-        for (var group : ClusterMenu.groups(shell.actions())) {
+        for (var group : ClusterMenu.groups(shell.actions()).values()) {
             if (!items.isEmpty()) {
                 items.add(new SeparatorMenuItem());
             }

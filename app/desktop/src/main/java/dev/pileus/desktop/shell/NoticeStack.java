@@ -2,10 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -14,14 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Stacks the notices at the lower edge: the newest in full, and as many others as fit. A button
-/// shows the rest, which may then cover the view.
+/// Stacks the notices at the lower edge, one line each: the newest, and as many others as fit. On
+/// request it shows all of them in full, and may then cover the view.
 final class NoticeStack extends Region {
     private static final int MOST = 3;
     private static final double GAP = 4;
@@ -33,15 +27,12 @@ final class NoticeStack extends Region {
     private static final double MORE_WIDTH = 56;
     private static final double LEAST_HEIGHT = 36;
 
-    /// The largest share of the height that a notice takes until the stack is expanded.
-    private static final double LARGEST_SHARE = 0.4;
-
     private final ReadOnlyDoubleWrapper needed = new ReadOnlyDoubleWrapper();
     private final NoticeBoard board;
     private final Messages messages;
     private final ObservableValue<Number> allowed;
     private final Button more = new Button();
-    private List<Region> bars = List.of();
+    private List<NoticeBar> bars = List.of();
     private boolean expanded;
 
     /// Creates the overlay that displays the notices of `board`.
@@ -62,10 +53,7 @@ final class NoticeStack extends Region {
         more.setId("notices-more");
         more.getStyleClass().add("notices-more");
         more.setAccessibleText(messages.text("shell.notice.all"));
-        more.setOnAction(_ -> {
-            expanded = !expanded;
-            requestLayout();
-        });
+        more.setOnAction(_ -> toggle());
         lifetime.follow(board.shown(), this::draw);
         lifetime.follow(allowed, _ -> FxThread.later(this::requestLayout));
     }
@@ -76,9 +64,17 @@ final class NoticeStack extends Region {
         return needed.getReadOnlyProperty();
     }
 
+    private void toggle() {
+        expanded = !expanded;
+        requestLayout();
+    }
+
     private void draw() {
         expanded &= !board.shown().isEmpty();
-        bars = board.shown().stream().map(this::bar).toList();
+        bars =
+                board.shown().stream()
+                        .map(notice -> new NoticeBar(notice, board, messages, this::toggle))
+                        .toList();
         getChildren().setAll(bars);
         getChildren().add(more);
     }
@@ -89,18 +85,18 @@ final class NoticeStack extends Region {
                 Math.max(
                         LEAST_HEIGHT,
                         (expanded ? getHeight() : allowed.getValue().doubleValue()) - 2 * GAP);
-        double tallest = Math.max(room, Math.floor(getHeight() * LARGEST_SHARE));
         double width = getWidth() - LEFT - RIGHT;
-        boolean crowded =
-                expanded || fitting(width, room).size() < bars.size() || isCut(width, tallest);
+        fit(width);
+        boolean crowded = expanded || fitting(width, room).size() < bars.size();
         double left = crowded ? LEFT + MORE_WIDTH : LEFT;
         width = getWidth() - left - RIGHT;
+        fit(width);
         var placed = fitting(width, room);
         double bottom = getHeight() - GAP;
         for (var bar : bars.reversed()) {
             bar.setVisible(placed.contains(bar));
             if (bar.isVisible()) {
-                double height = Math.min(tallest, height(bar, width));
+                double height = Math.min(room, height(bar, width));
                 bar.resizeRelocate(left, bottom - height, width, height);
                 bottom -= height + GAP;
             }
@@ -116,7 +112,7 @@ final class NoticeStack extends Region {
     private void showMore(boolean wanted, List<Region> placed) {
         var hidden = bars.stream().filter(bar -> !placed.contains(bar)).toList();
         more.setVisible(wanted);
-        more.setText(expanded ? "▼" : hidden.isEmpty() ? "▲" : "+" + hidden.size());
+        more.setText(expanded ? "▼" : "+" + hidden.size());
         ToneStyle.paint(
                 more, hidden.stream().anyMatch(NoticeStack::isDanger) ? Tone.DANGER : Tone.NEUTRAL);
         more.resizeRelocate(LEFT, getHeight() - GAP - LEAST_HEIGHT, MORE_WIDTH, LEAST_HEIGHT);
@@ -139,8 +135,8 @@ final class NoticeStack extends Region {
         return placed;
     }
 
-    private boolean isCut(double width, double room) {
-        return !bars.isEmpty() && height(bars.getFirst(), width) > room;
+    private void fit(double width) {
+        bars.forEach(bar -> bar.fit(width, expanded));
     }
 
     private static double height(Region bar, double width) {
@@ -149,42 +145,5 @@ final class NoticeStack extends Region {
 
     private static boolean isDanger(Region bar) {
         return bar.getStyleClass().contains(Tone.DANGER.styleClass());
-    }
-
-    private Region bar(WindowNotice notice) {
-        var text = Widgets.wrapped(messages.text(ErrorTexts.reason(notice.text())));
-        var lines = new VBox(text);
-        lines.setAlignment(Pos.CENTER_LEFT);
-        Widgets.stretch(lines);
-        var bar = Widgets.row(8, lines);
-        bar.getStyleClass().add("notice");
-        ToneStyle.paint(bar, notice.tone());
-        var request = Widgets.wrapped(ErrorTexts.request(notice.text()), "request");
-        if (!request.getText().isEmpty()) {
-            lines.getChildren().add(request);
-        }
-        for (var choice : notice.choices()) {
-            bar.getChildren().add(button(notice, choice));
-        }
-        bar.getChildren().add(dismissal(notice));
-        return bar;
-    }
-
-    private Button button(WindowNotice notice, WindowNotice.Choice choice) {
-        var button = new Button(messages.text(choice.title()));
-        button.setMinWidth(Button.USE_PREF_SIZE);
-        button.setOnAction(_ -> {
-            board.dismiss(notice);
-            choice.run().run();
-        });
-        return button;
-    }
-
-    private Button dismissal(WindowNotice notice) {
-        var button = new Button("", Icons.of(MaterialDesignC.CLOSE));
-        button.getStyleClass().add("tool");
-        button.setAccessibleText(messages.text("shell.notice.dismiss"));
-        button.setOnAction(_ -> board.dismiss(notice));
-        return button;
     }
 }

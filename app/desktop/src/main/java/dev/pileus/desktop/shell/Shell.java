@@ -12,7 +12,6 @@ import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.TopBarController.ProjectChoice;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Screens;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -325,62 +324,6 @@ public final class Shell {
 
         void pick(ClusterEntry entry) {
             opener.accept(entry);
-        }
-    }
-
-    /// The search source for actions: the global ones, and those offered for the current selection.
-    private static final class ActionSource implements SearchSource {
-        private final Shell shell;
-
-        ActionSource(Shell shell) {
-            this.shell = shell;
-        }
-
-        @Override
-        public Stream<SearchHit> find(SearchQuery query, Messages messages) {
-            var targets =
-                    Stream.concat(
-                            shell.selection().entity().get().stream(),
-                            Stream.of(new Entity.Console()));
-            return targets.flatMap(target ->
-                    shell.actions().offeredFor(target).stream()
-                            .flatMap(action -> hit(action, target, query, messages)));
-        }
-
-        private Stream<SearchHit> hit(
-                Action action, Subject target, SearchQuery query, Messages messages) {
-            var title = messages.text(action.title());
-            var name =
-                    target.all().size() > 1
-                            ? messages.text("inspector.several", target.all().size())
-                            : shell.projects().qualify(target.name(), target.project());
-            // Ignores the selected entity's name in the query when matching the action's title, so
-            // that "stop web1" ranks the Stop action the same whether or not web1 is selected.
-            var rest =
-                    target.all().size() == 1 && query.hasWord(target.name())
-                            ? query.without(target.name())
-                            : query;
-            // Actions that connect to another cluster are rarely needed while one is open, so they
-            // come last in the suggestions for an empty query.
-            int demotion =
-                    query.isEmpty()
-                                    && shell.clusters().open().get().isPresent()
-                                    && (ClusterMenu.leadsElsewhere(action)
-                                            || action.id().equals(OPEN_LOG))
-                            ? 1
-                            : 0;
-            var byTitle = rest.distance(title.replace("…", ""));
-            return (byTitle.isPresent() && !rest.isEmpty()
-                            ? byTitle
-                            : query.distance(title + " " + name))
-                    .stream()
-                            .mapToObj(distance ->
-                                    new SearchHit(
-                                            action.icon(),
-                                            title,
-                                            name,
-                                            distance + demotion,
-                                            () -> shell.perform(action, target)));
         }
     }
 

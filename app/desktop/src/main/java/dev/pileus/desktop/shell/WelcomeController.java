@@ -7,15 +7,15 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -32,7 +32,9 @@ final class WelcomeController {
     @FXML private TextField target;
     @FXML private Button connect;
     @FXML private Label noEngine;
-    @FXML private FlowPane ways;
+    @FXML private Label purpose;
+    @FXML private Button sandbox;
+    @FXML private MenuButton more;
     @FXML private VBox known;
 
     WelcomeController(Shell shell, Messages messages, Lifetime lifetime) {
@@ -43,7 +45,6 @@ final class WelcomeController {
 
     @FXML
     void initialize() {
-        noEngine.setText(messages.text("shell.welcome.consoleOnly", messages.text("connect.add")));
         target.textProperty().subscribe(this::highlight);
         lifetime.follow(shell.actions().all(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showWays);
@@ -58,40 +59,47 @@ final class WelcomeController {
         shell.clusters().connect(typed);
     }
 
+    @FXML
+    void startSandbox() {
+        shell.actions().run(SANDBOX);
+    }
+
+    /// Puts the actions into the menu. The sandbox has a button until a connection is saved.
     private void showWays() {
-        boolean hasSaved =
+        boolean newcomer =
                 shell.clusters().offered().stream()
-                        .anyMatch(entry -> entry.origin() == ClusterEntry.Origin.SAVED);
-        // Lists the sandbox last if the user has saved connections: the first button is
-        // highlighted, and the sandbox is for users without a cluster.
-        var offered =
-                shell.actions().offeredFor(new Entity.Console()).stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        action -> hasSaved && action.id().equals(SANDBOX)))
-                        .toList();
-        Widgets.show(noEngine, offered.stream().noneMatch(action -> action.id().equals(SANDBOX)));
-        boolean focused = ways.getChildren().stream().anyMatch(Node::isFocused);
-        ways.getChildren().setAll(offered.stream().map(this::way).toList());
+                        .noneMatch(entry -> entry.origin() == ClusterEntry.Origin.SAVED);
+        var offered = shell.actions().offeredFor(new Entity.Console());
+        boolean hasEngine = offered.stream().anyMatch(action -> action.id().equals(SANDBOX));
+        Widgets.show(purpose, newcomer);
+        Widgets.show(noEngine, newcomer && !hasEngine);
+        Widgets.show(sandbox, newcomer && hasEngine);
+        more.getItems()
+                .setAll(
+                        offered.stream()
+                                .filter(action -> !(newcomer && action.id().equals(SANDBOX)))
+                                .map(this::way)
+                                .toList());
         highlight();
-        if (focused) {
-            ways.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
-        }
     }
 
-    /// Highlights the button that takes the field's text, or the first way if there is none.
+    /// Highlights the sandbox's button while the field is empty, and otherwise Connect.
     private void highlight() {
-        var firstWay = ways.getChildren().stream().findFirst().orElse(connect);
         connect.getStyleClass().remove(ACCENT);
-        firstWay.getStyleClass().remove(ACCENT);
-        (target.getText().isBlank() ? firstWay : connect).getStyleClass().add(ACCENT);
+        sandbox.getStyleClass().remove(ACCENT);
+        (sandbox.isVisible() && target.getText().isBlank() ? sandbox : connect)
+                .getStyleClass()
+                .add(ACCENT);
     }
 
-    private Node way(Action action) {
-        var button = new Button(messages.text(action.title()), Icons.of(action.icon()));
-        button.setId("way-" + action.id().replace('.', '-'));
-        button.setOnAction(_ -> action.run().accept(new Entity.Console()));
-        return button;
+    private MenuItem way(Action action) {
+        var item =
+                Widgets.item(
+                        "way-" + action.id().replace('.', '-'),
+                        messages.text(action.title()),
+                        () -> shell.perform(action, new Entity.Console()));
+        item.setGraphic(Icons.of(action.icon()));
+        return item;
     }
 
     private void showKnown() {
@@ -102,20 +110,18 @@ final class WelcomeController {
                             .filter(entry -> entry.origin() == origin)
                             .toList();
             if (!entries.isEmpty()) {
-                nodes.add(heading(origin));
+                nodes.add(heading("shell.origin." + origin.name().toLowerCase(Locale.ROOT)));
                 nodes.addAll(entries.stream().map(this::entry).toList());
             }
+        }
+        if (!nodes.isEmpty()) {
+            nodes.add(heading("shell.welcome.another"));
         }
         known.getChildren().setAll(nodes);
     }
 
-    private Node heading(ClusterEntry.Origin origin) {
-        var heading =
-                Widgets.label(
-                        messages.text("shell.origin." + origin.name().toLowerCase(Locale.ROOT)),
-                        "field-title");
-        heading.getStyleClass().add("welcome-heading");
-        return heading;
+    private Node heading(String key) {
+        return Widgets.label(messages.text(key), "field-title", "welcome-heading");
     }
 
     private Node entry(ClusterEntry entry) {

@@ -7,8 +7,9 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 
-/// A non-modal message, shown as a bar at the lower edge. A success notice ([Tone#OK]) disappears
-/// after a timeout.
+/// A non-modal message, shown on one line at the lower edge; what does not fit lies behind a link,
+/// so the text must begin with what matters. A success notice ([Tone#OK]) disappears after a
+/// timeout.
 ///
 /// @param choices the buttons, at most two
 public record WindowNotice(Tone tone, Phrase text, List<Choice> choices) {

@@ -11,6 +11,7 @@ import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
@@ -111,23 +112,40 @@ class FrameIT {
     }
 
     @Test
-    void anEmptySearchDoesNotBeginWithTheWaysToOtherClusters() {
+    void anEmptySearchBeginsWithTheSelectionAndWhatIsUsedMost() {
         var shell = console.shell();
+        SampleActions.in(shell.actions());
         var hits =
                 FxThread.ask(() -> {
-                    shell.actions()
-                            .add(
-                                    Action.of(
-                                            "sandbox.other",
-                                            Phrase.verbatim("Sandbox"),
-                                            MaterialDesignP.PLUS,
-                                            _ -> true,
-                                            _ -> {}),
-                                    new Lifetime());
+                    for (var id :
+                            List.of(
+                                    "history.action.delete",
+                                    "sandbox.up",
+                                    "member.add",
+                                    "instance.create")) {
+                        var action =
+                                Action.of(
+                                        id,
+                                        Phrase.verbatim(id),
+                                        MaterialDesignP.PLUS,
+                                        Entity.Console.class::isInstance,
+                                        _ -> {});
+                        shell.actions().add(action, new Lifetime());
+                    }
+                    shell.selection().select(new Entity.Member("node3"));
                     return shell.search().find("", shell.messages().get());
                 });
 
-        assertThat(hits.getFirst().title()).isEqualTo("Members");
+        assertThat(hits)
+                .map(SearchHit::title)
+                .startsWith(
+                        "Evacuate…",
+                        "Edit…",
+                        "instance.create",
+                        "member.add",
+                        "All clusters",
+                        "Members")
+                .doesNotContain("history.action.delete", "sandbox.up", "Remove…");
     }
 
     @Test
@@ -182,13 +200,12 @@ class FrameIT {
             actions.add(action(id), new Lifetime());
         }
 
-        assertThat(ClusterMenu.groups(actions))
+        assertThat(ClusterMenu.groups(actions).values())
                 .map(group -> group.stream().map(Action::id).toList())
                 .containsExactly(
                         List.of("connect.add"),
-                        List.of("cluster.balance", "cluster.repair"),
-                        List.of("sandbox.up"),
-                        List.of("cluster.new"));
+                        List.of("cluster.balance", "cluster.new", "cluster.repair"),
+                        List.of("sandbox.up"));
     }
 
     @Test

@@ -87,13 +87,34 @@ class NoticesIT {
     }
 
     @Test
-    void cutsNothing() {
+    void takesOneLineAndShowsTheRestOnRequest() {
         var words = "Since 15:41 the cluster cannot be read; " + "why ".repeat(60) + "end";
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim(words)));
         console.photograph("notice-long");
 
+        assertThat(bounds(".notice").getHeight()).isEqualTo(36);
+
+        console.click("#notice-unfold");
+        console.photograph("notice-unfolded");
+
         var bar = console.find(".notice .label", Label.class);
         assertThat(FxThread.ask(bar::isTextTruncated)).isFalse();
+        assertThat(FxThread.ask(bar::getText)).isEqualTo(words);
+    }
+
+    @Test
+    void keepsLineBreaksAndAFailedRequestBehindTheLink() {
+        tell(WindowNotice.of(Tone.CAUTION, Phrase.verbatim("first\nsecond")));
+        assertThat(bounds(".notice").getHeight()).isEqualTo(36);
+        assertThat(console.shows("#notice-unfold")).isFalse();
+
+        tell(
+                WindowNotice.of(
+                        Tone.DANGER, new Phrase.Failed(Phrase.verbatim("No space"), "PUT /1.0")));
+        assertThat(console.says("PUT /1.0")).isFalse();
+        console.click("#notice-unfold");
+
+        assertThat(console.says("PUT /1.0")).isTrue();
     }
 
     @Test
@@ -135,7 +156,7 @@ class NoticesIT {
     }
 
     @Test
-    void showALongErrorInFullBelowAFoldedActivityPane() {
+    void showALongErrorBelowAFoldedActivityPane() {
         Desktop.act(() -> console.shell().activityOpen().set(false));
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("older")));
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("why ".repeat(90))));

@@ -50,8 +50,10 @@ class WelcomeIT {
         Desktop.act(() -> console.shell().speak(Language.JAPANESE));
         console.photograph("welcome-dark-ja");
 
-        console.robot().clickOn("lab").clickOn("Connect…");
+        console.robot().clickOn("lab").clickOn("その他").clickOn("Connect…");
 
+        assertThat(console.middleOf("#known-lab").getY())
+                .isLessThan(console.middleOf("#welcome-target").getY());
         assertThat(opened).containsExactly("b");
         assertThat(actions.done()).containsExactly("connect");
     }

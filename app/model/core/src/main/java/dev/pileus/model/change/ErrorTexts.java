@@ -6,7 +6,9 @@ import dev.pileus.client.sftp.FileOverwrite;
 import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
 /// Describes exceptions to the user: the reason first, then the request that failed.
@@ -22,6 +24,10 @@ public final class ErrorTexts {
             case FileOverwrite.IncompleteException broken ->
                     Phrase.of("instances.files.incomplete", broken.path(), broken.safetyCopy());
             case InvalidPathException invalid -> PathTexts.of(invalid);
+            case NoSuchFileException _ -> Phrase.of("status.error.noFile", message(failure));
+            case AccessDeniedException _ -> Phrase.of("status.error.denied", message(failure));
+            case Throwable _ when failure.getMessage() == null ->
+                    Phrase.of("status.error.unexplained", message(failure));
             default -> Phrase.verbatim(message(failure));
         };
     }
@@ -64,7 +70,17 @@ public final class ErrorTexts {
                     Phrase.of("plan.error.unreachable", failed.reason());
             case Failure.LoginFailed login -> LoginTexts.of(login);
             case Failure.TooLarge large -> OversizeTexts.of(large);
-            default -> Phrase.verbatim(failed.reason());
+            default -> ofServer(failed.reason());
+        };
+    }
+
+    /// Explains the errors of Go's runtime that a server passes on without words of its own.
+    private static Phrase ofServer(String words) {
+        return switch (words) {
+            case "context canceled" -> Phrase.of("status.error.cancelled", words);
+            case "context deadline exceeded" -> Phrase.of("status.error.timeout", words);
+            case "EOF", "unexpected EOF" -> Phrase.of("status.error.ended", words);
+            default -> Phrase.verbatim(words);
         };
     }
 

@@ -30,6 +30,12 @@ public sealed interface Trouble {
         return namesServerTimeout(words());
     }
 
+    /// Returns whether the message says that the server has broken the request off, as a daemon
+    /// does when it stops.
+    default boolean namesCancellation() {
+        return words().contains("context canceled");
+    }
+
     /// No connection to any known address.
     record Unreachable(Cause cause, String words) implements Trouble {
         /// Why the connection could not be established.

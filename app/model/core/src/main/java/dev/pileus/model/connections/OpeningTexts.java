@@ -89,6 +89,8 @@ public final class OpeningTexts {
             case Trouble.NoLeader _ -> messages.text("opening.brief.noLeader", server);
             case Trouble.UnknownCertificate _ -> messages.text("opening.brief.certificate", server);
             case Trouble.NotTrusted _ -> messages.text("opening.brief.forbidden", server);
+            case Trouble.Refused _ when trouble.namesCancellation() ->
+                    messages.text("opening.brief.cancelled", server);
             case Trouble.SshFailed _, Trouble.LoginFailed _, Trouble.Refused _ ->
                     of(server, trouble);
         };

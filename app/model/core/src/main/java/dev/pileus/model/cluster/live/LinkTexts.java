@@ -21,6 +21,8 @@ public final class LinkTexts {
             case Trouble.NotAServer _ -> Phrase.of("activity.lost.notAServer");
             case Trouble.TooLarge(var failure, _) -> OversizeTexts.of(failure);
             case Trouble.UnknownCertificate _ -> Phrase.of("activity.lost.certificate");
+            case Trouble.Refused _ when trouble.namesCancellation() ->
+                    Phrase.of("activity.lost.cancelled");
             case Trouble.LoginFailed _, Trouble.NotTrusted _, Trouble.Refused _ -> message(trouble);
         };
     }

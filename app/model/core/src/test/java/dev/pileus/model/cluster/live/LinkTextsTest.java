@@ -17,6 +17,15 @@ class LinkTextsTest {
                 .isEqualTo(Phrase.of("activity.lost.noLeader"));
     }
 
+    @Test
+    void explainsTheWordsOfGoForAStoppingDaemon() {
+        assertThat(
+                        LinkTexts.cause(
+                                Trouble.refused(
+                                        500, "context canceled · GET /1.0/cluster/members")))
+                .isEqualTo(Phrase.of("activity.lost.cancelled"));
+    }
+
     private static Phrase ofRequest(String words) {
         return LinkTexts.ofRequest(Trouble.refused(500, words));
     }
