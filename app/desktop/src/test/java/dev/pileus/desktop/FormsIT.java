@@ -238,6 +238,8 @@ class FormsIT {
             assertThat(client("storage get " + pool + " user.rack")).isEqualTo("7");
 
             form.open(new Entity.Network("default", "formbr0"), "link");
+            assertThat(window.shows("#field-bridge-mtu")).isFalse();
+            window.click("#form-more");
             window.type("#field-bridge-mtu", "1400");
             window.click("#form-section-members");
             window.choose("#form-member", "m2");

@@ -219,6 +219,8 @@ class MaintenanceIT {
             robot.release(MouseButton.PRIMARY);
             window.awaitSaid("Still reading the instances.");
             window.photograph("plan-slow-server");
+            assertThat(window.shows("#plan-waiting")).isTrue();
+            assertThat(window.shows("#plan-dialog .tone-danger")).isFalse();
             assertThat(FxThread.ask(() -> window.node("#plan-run").isDisabled())).isTrue();
 
             window.awaitClickable("#plan-run");

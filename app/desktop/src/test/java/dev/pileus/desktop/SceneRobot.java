@@ -4,10 +4,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.javafx.tk.Toolkit;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.shell.FocusScroll;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.input.MouseButton;
 import org.testfx.api.FxRobot;
 import org.testfx.robot.Motion;
@@ -22,7 +24,20 @@ public final class SceneRobot extends FxRobot {
     @Override
     public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
         await(query + " can be seen").atMost(TIMEOUT).until(() -> placeOf(query).isPresent());
+        Desktop.act(() -> lookup(query).queryAll().forEach(SceneRobot::scrollInDialog));
         return clickAt(() -> placeOf(query).orElseThrow(), buttons);
+    }
+
+    /// Scrolls a node of a dialog into sight, since dialogs do not grow with their content.
+    static void scrollInDialog(Node node) {
+        for (var parent = node.getParent(); parent != null; parent = parent.getParent()) {
+            if (parent.getStyleClass().contains("dialog-card")) {
+                parent.applyCss();
+                parent.layout();
+                FocusScroll.reveal(node);
+                parent.layout();
+            }
+        }
     }
 
     /// Clicks something that can be pushed away, by a notice for example, before the mouse is

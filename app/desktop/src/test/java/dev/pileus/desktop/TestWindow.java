@@ -74,6 +74,7 @@ public abstract class TestWindow implements AutoCloseable {
                 };
         do {
             awaitClickable(selector);
+            Desktop.act(() -> seen(selector).ifPresent(SceneRobot::scrollInDialog));
             missed.set(false);
             Desktop.act(() -> scene().addEventFilter(MouseEvent.MOUSE_PRESSED, check));
             Desktop.act(() -> scene().addEventFilter(MouseEvent.MOUSE_RELEASED, check));

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -114,6 +115,8 @@ final class ArchiveView {
                                     messages.text("putback.close"),
                                     shell::closeDialog);
                     close.setCancelButton(true);
+                    VBox.setVgrow(browser.node(), Priority.ALWAYS);
+                    card.setPrefHeight(620);
                     return Widgets.dialog(card, 940, close);
                 };
         shell.dialog().set(Optional.of(dialog));

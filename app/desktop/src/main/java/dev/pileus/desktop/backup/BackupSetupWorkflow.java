@@ -371,13 +371,13 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     }
 
     @Override
-    protected boolean isEnd(Page page) {
-        return step(page).equals(SCHEDULER);
+    protected boolean isWide() {
+        return true;
     }
 
     @Override
-    protected boolean isWide(Page page) {
-        return isEnd(page);
+    protected boolean isEnd(Page page) {
+        return step(page).equals(SCHEDULER);
     }
 
     @Override

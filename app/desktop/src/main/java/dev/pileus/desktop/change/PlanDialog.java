@@ -125,10 +125,8 @@ final class PlanDialog implements Content, PlanDialogHost {
 
     @Override
     public void save(PlanOption option, Consumer<Remark> result) {
-        option.source()
-                .ifPresentOrElse(
-                        source -> service.saver().save(source.request(), source.facts(), result),
-                        () -> result.accept(Remark.caution("planfile.unsaved.noRequest")));
+        var source = option.source().orElseThrow();
+        service.saver().save(source.request(), source.facts(), result);
     }
 
     @Override

@@ -3,7 +3,8 @@ package dev.pileus.desktop.change;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.FocusScroll;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.backup.job.BackupAge;
@@ -56,6 +57,9 @@ final class PlanDialogController {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlanDialogController.class);
 
+    /// The height in pixels of a dialog that opens before its plan is known.
+    private static final double UNKNOWN_HEIGHT = 620;
+
     private final Messages messages;
     private final List<PlanOption> offered;
     private final Optional<PlanRun> execution;
@@ -64,6 +68,10 @@ final class PlanDialogController {
     private final Lifetime lifetime;
     private final OptionPlanner planner;
     private final BooleanProperty possible = new SimpleBooleanProperty();
+
+    /// Whether the plan has not run, or has failed.
+    private final BooleanProperty offers = new SimpleBooleanProperty();
+
     private @Nullable PlannedChange shown;
     private @Nullable PlanSheet sheet;
     private boolean nothingLeft;
@@ -76,6 +84,7 @@ final class PlanDialogController {
     @FXML private Label title;
     @FXML private Label subtitle;
     @FXML private VBox effects;
+    @FXML private ProgressBar waiting;
     @FXML private Label retryTitle;
     @FXML private Button unfold;
 
@@ -135,17 +144,18 @@ final class PlanDialogController {
                         List.of(subject, action, place, meanwhile, why),
                         messages.language());
         new PlanKeys(root, scroll, table).install();
-        DialogScroll.fit(scroll);
         forecast = new BriefingPane(effects, messages, host.detailsOpen(), this::remedy);
         findings = new BriefingPane(outcome, messages, host.detailsOpen(), this::remedyAndLog);
         lifetime.follow(host.detailsOpen(), _ -> fold());
         host.covered()
                 .flatMap(form -> form.stepsAtReview(messages))
                 .ifPresent(steps -> head.getChildren().add(1, steps));
+        host.covered()
+                .flatMap(Content::size)
+                .ifPresent(size -> root.setPrefSize(size.getWidth(), size.getHeight()));
         Widgets.setTitles(modes, option -> messages.text(option.title()));
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
-        Widgets.show(progressArea, false);
         reasonTitle.setLabelFor(reason);
         reason.setTextFormatter(
                 new TextFormatter<>(edit ->
@@ -153,6 +163,7 @@ final class PlanDialogController {
         run.disableProperty()
                 .bind(
                         possible.not()
+                                .or(offers.not())
                                 .or(planner.pending())
                                 .or(
                                         acknowledgement
@@ -163,6 +174,11 @@ final class PlanDialogController {
         modes.valueProperty().subscribe(_ -> refresh());
         execution.ifPresent(any -> lifetime.follow(any.status(), _ -> refresh()));
         lifetime.follow(cluster, _ -> refresh());
+        if (waiting.isVisible()) {
+            root.setMinHeight(UNKNOWN_HEIGHT);
+        }
+        // Stays while a change runs, since Close would else move aside for a retry.
+        Widgets.show(run, offers.get() || runs());
         FxThread.later(() -> firstFocus().requestFocus());
     }
 
@@ -180,20 +196,26 @@ final class PlanDialogController {
     /// option has its own retry handler.
     private void refresh() {
         var ended = execution.flatMap(any -> any.status().get().outcome());
-        boolean runs = execution.filter(PlanRun::isRunning).isPresent();
-        boolean offers = !runs && ended.map(result -> !result.isDone()).orElse(true);
+        offers.set(!runs() && ended.map(result -> !result.isDone()).orElse(true));
         var option = modes.getValue();
         execution
-                .filter(_ -> !offers || option.again().isPresent() || recheck().isPresent())
+                .filter(_ -> !offers.get() || option.again().isPresent() || recheck().isPresent())
                 .map(PlanRun::change)
                 .ifPresentOrElse(this::show, () -> planner.plan(option, cluster.getValue()));
 
-        Widgets.show(modeRow, offers && offered.size() > 1 && recheck().isEmpty());
-        Widgets.show(run, offers);
-        Widgets.show(save, execution.isEmpty() && !offered.getFirst().lacksFileFormat());
-        Widgets.show(progressArea, runs);
+        Widgets.show(modeRow, offers.get() && offered.size() > 1 && recheck().isEmpty());
+        showProgress();
         cancel.setText(messages.text(cancelTitle()));
         execution.ifPresent(this::showStatus);
+    }
+
+    private boolean runs() {
+        return execution.filter(PlanRun::isRunning).isPresent();
+    }
+
+    private void showProgress() {
+        Widgets.show(progressArea, runs());
+        Widgets.show(waiting, !runs() && (shown == null ? planner.pending().get() : shown.waits()));
     }
 
     /// Returns the retry of a change whose steps have all completed, which only reads.
@@ -205,13 +227,14 @@ final class PlanDialogController {
     private void showThatItIsPlanned() {
         title.setText(messages.text("plan.computing"));
         run.setText("…");
-        List.of(subtitle, effects, unfold, table, details, acknowledgement, saved)
+        List.of(subtitle, effects, unfold, table, details, acknowledgement, save, saved)
                 .forEach(node -> Widgets.show(node, false));
     }
 
     private void showPlanned(PlannedChange change) {
         boolean first = shown == null;
         show(change);
+        showProgress();
         execution.ifPresent(this::showStatus);
         if (first) {
             FxThread.later(() -> firstFocus().requestFocus());
@@ -222,6 +245,7 @@ final class PlanDialogController {
         LOG.error("A plan could not be computed", failure);
         shown = null;
         showThatItIsPlanned();
+        Widgets.show(waiting, false);
         title.setText(messages.text("shell.mishap"));
     }
 
@@ -246,12 +270,13 @@ final class PlanDialogController {
         nothingLeft = false;
         shown = change;
         Widgets.show(saved, false);
+        Widgets.show(save, execution.isEmpty() && modes.getValue().canSave(change));
         host.shown(change);
         sheet = change.sheet(messages);
         title.setText(sheet.title());
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());
-        rows.show(sheet);
+        rows.show(sheet, row -> change.isNotable(row.key()));
         Widgets.show(
                 reasonRow,
                 execution.isEmpty() && change.claim().filter(WorkClaim::takesReason).isPresent());
@@ -299,9 +324,10 @@ final class PlanDialogController {
     private void fold() {
         boolean open = host.detailsOpen().get();
         unfold.setText(messages.text(open ? "plan.details.hide" : "plan.details.show"));
-        Widgets.show(unfold, shown != null && (stepsFold || !details.getChildren().isEmpty()));
-        Widgets.show(table, shown != null && (open || !stepsFold));
-        Widgets.show(details, shown != null && open);
+        boolean planned = shown != null && !shown.waits();
+        Widgets.show(unfold, planned && (stepsFold || !details.getChildren().isEmpty()));
+        Widgets.show(table, planned && (open || !stepsFold));
+        Widgets.show(details, planned && open);
     }
 
     private List<Button> remedy(Briefing.Line line) {
@@ -325,6 +351,7 @@ final class PlanDialogController {
     /// Disables the run button and reports that nothing is left to do; the last plan stays visible.
     private void showThatNothingIsLeft() {
         nothingLeft = true;
+        Widgets.show(save, false);
         var remark =
                 new Remark(
                         Tone.CAUTION,
@@ -415,6 +442,11 @@ final class PlanDialogController {
     @FXML
     void toggleDetails() {
         host.detailsOpen().set(!host.detailsOpen().get());
+        if (details.isVisible()) {
+            root.applyCss();
+            root.layout();
+            FocusScroll.reveal(stepsFold ? table : details);
+        }
     }
 
     @FXML

@@ -13,7 +13,7 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
-import dev.pileus.model.planfile.RequestKinds;
+import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -79,9 +79,10 @@ record PlanOption(
         this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
     }
 
-    /// Returns whether the request is of a kind that no plan file can hold, such as an undo.
-    boolean lacksFileFormat() {
-        return source.filter(one -> !RequestKinds.includes(one.request())).isPresent();
+    /// Returns whether a plan file can hold this option's plan. It cannot hold an undo, a repair, a
+    /// secret, or a plan that cannot run.
+    boolean canSave(PlannedChange plan) {
+        return source.filter(one -> SavedPlan.refusal(one.request(), plan).isEmpty()).isPresent();
     }
 
     /// Computes this option's plan from the latest cluster state.

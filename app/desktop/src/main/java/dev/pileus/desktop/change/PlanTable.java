@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
@@ -20,10 +21,13 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
 
-/// The table of the plan dialog, with one row per affected object. Grows to eight lines, then
-/// scrolls.
+/// The table of the plan dialog, with one row per affected object. It scrolls with the dialog,
+/// unless it is so long that only its visible rows should be drawn.
 final class PlanTable {
-    /// The most pixels that the rows take, so that the cautions below them stay in sight.
+    /// The most rows that are all drawn.
+    private static final int MOST_DRAWN = 25;
+
+    /// The pixels that the rows of a longer table take.
     private static final double ROWS_HEIGHT = 256;
 
     private static final double HEAD_HEIGHT = 34;
@@ -65,7 +69,7 @@ final class PlanTable {
         columns.forEach(column -> column.setReorderable(false));
     }
 
-    void show(PlanSheet sheet) {
+    void show(PlanSheet sheet, Predicate<PlanSheet.Row> notable) {
         states = Map.of();
         tones = Map.of();
         for (int i = 0; i < sheet.heads().size(); i++) {
@@ -75,7 +79,7 @@ final class PlanTable {
         }
 
         nothing.setText(sheet.nothing());
-        table.getItems().setAll(sheet.rows());
+        table.getItems().setAll(sheet.rows().stream().filter(notable).toList());
 
         fit();
     }
@@ -95,8 +99,8 @@ final class PlanTable {
             }
             table.setFixedCellSize(fitted.rowHeight());
         }
-        int shown = (int) (ROWS_HEIGHT / table.getFixedCellSize());
         int rows = table.getItems().size();
+        int shown = rows > MOST_DRAWN ? (int) (ROWS_HEIGHT / table.getFixedCellSize()) : MOST_DRAWN;
         table.setFocusTraversable(rows > shown);
         var height = HEAD_HEIGHT + Math.clamp(rows, 1, shown) * table.getFixedCellSize();
         table.setMinHeight(height);

@@ -40,9 +40,6 @@ import javafx.scene.layout.VBox;
 /// Wizard for a storage pool or network: asks for the common settings, then the member-specific
 /// ones.
 final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
-    /// The number of member-specific keys whose columns fit into a wizard of the normal width.
-    private static final int NARROW_COLUMNS = 4;
-
     private final Kind kind;
     private final ClusterImage image;
     private final ServerApi server;
@@ -173,11 +170,6 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return page == Page.COMMON ? common(messages, shown) : members(messages, shown);
     }
 
-    @Override
-    protected boolean isWide(Page page) {
-        return page == Page.MEMBERS && keys.perMember(type.get()).size() > NARROW_COLUMNS;
-    }
-
     private Node common(Messages messages, Lifetime shown) {
         var form = new Form(messages, shown);
         if (begun.isPresent()) {
@@ -274,8 +266,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
 
     @Override
     protected Optional<Phrase> nextTitle(Page page) {
-        return Optional.of(
-                Phrase.of(page == Page.COMMON ? "definitions.next" : "definitions.review"));
+        return Optional.of(Phrase.of(page == Page.COMMON ? "wizard.next" : "definitions.review"));
     }
 
     @Override

@@ -2,9 +2,7 @@ package dev.pileus.desktop.fleet;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.FocusScroll;
-import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.fleet.ClusterSummary;
 import dev.pileus.model.fleet.FleetEntry;
 import dev.pileus.model.text.Messages;
@@ -43,7 +41,6 @@ final class FleetController {
     @FXML
     void initialize() {
         add.setGraphic(Icons.of(MaterialDesignP.PLUS));
-        ShellWindow.DialogScroll.fit(scroll);
         FocusScroll.follow(rows, lifetime);
         var header = FleetRow.header(messages);
         lifetime.follow(
@@ -62,7 +59,7 @@ final class FleetController {
         if (!rows.getChildren().equals(nodes)) {
             rows.getChildren().setAll(nodes);
         }
-        Widgets.show(scroll, !summaries.isEmpty());
+        scroll.setVisible(!summaries.isEmpty());
         note.setText(messages.text(summaries.isEmpty() ? "fleet.none" : "fleet.polling"));
     }
 

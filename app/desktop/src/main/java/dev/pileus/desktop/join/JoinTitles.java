@@ -35,10 +35,7 @@ final class JoinTitles {
         return switch (page) {
             case JoinPage.Member() ->
                     Optional.of(
-                            Phrase.of(
-                                    inputs.config.isEmpty()
-                                            ? "join.next.token"
-                                            : "join.next.settings"));
+                            Phrase.of(inputs.config.isEmpty() ? "join.next.token" : "wizard.next"));
             case JoinPage.Settings() -> Optional.of(Phrase.of("join.next.token"));
             case JoinPage.Join _ when life == Life.OVER ->
                     Optional.of(Phrase.of("join.next.another"));

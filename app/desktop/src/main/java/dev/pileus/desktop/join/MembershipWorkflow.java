@@ -37,7 +37,7 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
     private static final Phrase SETTINGS = Phrase.of("join.step.settings");
     private static final Phrase CHECK = Phrase.of("join.step.check");
     private static final Phrase DATA = Phrase.of("join.step.data");
-    private static final Phrase CONTINUE = Phrase.of("join.next.settings");
+    private static final Phrase CONTINUE = Phrase.of("wizard.next");
     private static final Phrase REVIEW = Phrase.of("join.next.review");
     private static final Phrase ASKING = Phrase.of("join.wait.check");
 
@@ -144,11 +144,6 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
             case Checks checks -> tables.checks(checks.plan(), this::checkAgain);
             case ItsData(var checks) -> tables.data(checks.plan());
         };
-    }
-
-    @Override
-    protected boolean isWide(MembershipPage page) {
-        return page instanceof Checks || page instanceof ItsData;
     }
 
     @Override

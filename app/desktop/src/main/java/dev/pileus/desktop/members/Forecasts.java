@@ -47,8 +47,8 @@ public final class Forecasts {
     public DragForecast evacuation(EvacuationForecast forecast) {
 
         if (!forecast.canRun()) {
-            var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
-            return new DragForecast(why, "", Tone.DANGER, Map.of());
+            var why = CautionTexts.remark(forecast.obstacles().getFirst());
+            return new DragForecast(messages.text(why.headline()), "", why.tone(), Map.of());
         }
         var quorum = QuorumTexts.of(forecast.member(), forecast.quorum());
         var verdict = startRisk(forecast).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
@@ -63,8 +63,8 @@ public final class Forecasts {
     public DragForecast restore(RestoreForecast forecast) {
 
         if (!forecast.canRun()) {
-            var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
-            return new DragForecast(why, "", Tone.DANGER, Map.of());
+            var why = CautionTexts.remark(forecast.obstacles().getFirst());
+            return new DragForecast(messages.text(why.headline()), "", why.tone(), Map.of());
         }
         var risk = startRisk(forecast);
         return new DragForecast(

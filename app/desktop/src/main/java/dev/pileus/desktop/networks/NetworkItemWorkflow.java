@@ -88,7 +88,7 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
     }
 
     @Override
-    protected boolean isWide(Page page) {
+    protected boolean isWide() {
         return start.kind() instanceof ListenerKind;
     }
 

@@ -149,13 +149,18 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     }
 
     @Override
+    protected Phrase reviewStep() {
+        return Phrase.of("repair.part.plan");
+    }
+
+    @Override
     protected Phrase step(Page page) {
         return Phrase.of(
                 page instanceof Page.FindOut ? "repair.part.findOut" : "repair.part.recipe");
     }
 
     @Override
-    protected boolean isWide(Page page) {
+    protected boolean isWide() {
         return true;
     }
 
@@ -229,10 +234,10 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
             case Page.Choose _ ->
                     recipe.get() instanceof Recipe.Wait
                             ? Optional.empty()
-                            : Optional.of(Phrase.of("repair.next.plan"));
+                            : Optional.of(Phrase.of("wizard.next"));
             case Page.Move _ ->
                     access.way.get() == Way.SSH
-                            ? Optional.of(Phrase.of("repair.next.plan"))
+                            ? Optional.of(Phrase.of("wizard.next"))
                             : Optional.empty();
             case Page.ByHand() -> Optional.empty();
         };

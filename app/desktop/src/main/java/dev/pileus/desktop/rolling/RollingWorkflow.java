@@ -137,6 +137,11 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     }
 
     @Override
+    protected boolean isWide() {
+        return true;
+    }
+
+    @Override
     protected Optional<Node> openBeside(Page page, Messages messages, Lifetime shown) {
         return Optional.of(
                 switch (page) {
@@ -156,7 +161,7 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     protected Optional<Phrase> nextTitle(Page page) {
         return Optional.of(
                 switch (page) {
-                    case Page.Members _ -> Phrase.of("rolling.next");
+                    case Page.Members _ -> Phrase.of("wizard.next");
                     case Page.Hosts _ -> Phrase.of("rolling.next.check");
                     case Page.Checks checks -> RunWords.title(checks.plan().request());
                 });

@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;
+import javafx.geometry.Dimension2D;
 import javafx.scene.Node;
 
 /// Creates the nodes for one area of the window. It is opened again, on the same models, whenever a
@@ -24,6 +25,12 @@ public interface Content {
     /// Returns this wizard's bar of steps for display in the plan dialog that covers the wizard;
     /// empty by default.
     default Optional<Node> stepsAtReview(Messages messages) {
+        return Optional.empty();
+    }
+
+    /// Returns the size that this wizard keeps through all its steps, which the plan dialog that
+    /// covers it takes too; empty by default.
+    default Optional<Dimension2D> size() {
         return Optional.empty();
     }
 

@@ -12,12 +12,14 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The modal overlay for dialogs: dims the window, and confines mouse and focus to the dialog.
 final class DialogLayer extends StackPane {
     private final Scene scene;
     private @Nullable Node before;
+    private boolean measured;
 
     DialogLayer(
             ObservableValue<Optional<Content>> dialog,
@@ -26,8 +28,7 @@ final class DialogLayer extends StackPane {
             Scene scene) {
         this.scene = scene;
         getStyleClass().add("scrim");
-        // Anchors the dialog at the top, so that its title and tabs stay in place when its height
-        // changes.
+        // Anchors dialogs at the top, so that the titles of consecutive ones share a place.
         setAlignment(Pos.TOP_CENTER);
         lifetime.follow(
                 scene.heightProperty(), height -> setPadding(margins(height.doubleValue())));
@@ -36,9 +37,22 @@ final class DialogLayer extends StackPane {
                 dialog,
                 content -> {
                     tenant.change(content);
+                    measured = false;
                     opened(content);
                 });
         lifetime.follow(scene.focusOwnerProperty(), this::keepFocus);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (!measured
+                && !getChildren().isEmpty()
+                && getChildren().getFirst() instanceof VBox card) {
+            measured = true;
+            DialogHeight.fix(card);
+            super.layoutChildren();
+        }
     }
 
     /// Returns the margins around a dialog in pixels; the top margin grows with the window's

@@ -20,7 +20,8 @@ public final class FocusScroll {
         shown.atEnd(following::unsubscribe);
     }
 
-    private static void reveal(Node node) {
+    /// Scrolls a node into sight; of one that is too high, its top.
+    public static void reveal(Node node) {
         for (var parent = node.getParent(); parent != null; parent = parent.getParent()) {
             if (parent instanceof ScrollPane scroll) {
                 var content = scroll.getContent();

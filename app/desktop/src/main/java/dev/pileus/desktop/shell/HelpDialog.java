@@ -19,6 +19,7 @@ import javafx.scene.layout.VBox;
 /// The help dialogs: the user guide and the list of keyboard shortcuts.
 final class HelpDialog {
     private static final double WIDTH = 720;
+    private static final double HEIGHT = 620;
 
     /// The IDs of the keyboard shortcuts that belong to no action. The message `shell.keys.ID`
     /// names the keys, and `shell.keys.ID.does` their effect.
@@ -92,14 +93,13 @@ final class HelpDialog {
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("dialog-scroll");
-        ShellWindow.DialogScroll.fit(scroll);
         var close =
                 Widgets.button(
                         "help-close", messages.text("shell.problem.close"), shell::closeDialog);
         close.setCancelButton(true);
         var buttons = Stream.concat(Stream.of(others), Stream.of(close)).toArray(Button[]::new);
         var card = Widgets.dialog(new VBox(16, title, scroll), WIDTH, buttons);
-        card.setMinHeight(0);
+        card.setMinHeight(HEIGHT);
         return card;
     }
 }

@@ -143,11 +143,13 @@ public final class Widgets {
         HBox.setHgrow(node, Priority.ALWAYS);
     }
 
-    /// Styles `card` as a dialog, and appends its buttons at the right.
+    /// Styles `card` as a dialog, and appends its footer. A child that scrolls takes the spare
+    /// height.
     public static VBox dialog(VBox card, double width, Button... buttons) {
-        var row = new HBox(12, buttons);
-        row.setAlignment(Pos.CENTER_RIGHT);
-        card.getChildren().add(row);
+        card.getChildren().stream()
+                .filter(child -> child instanceof ScrollPane || child instanceof TextArea)
+                .forEach(body -> VBox.setVgrow(body, Priority.ALWAYS));
+        card.getChildren().add(styled(new HBox(buttons), "dialog-footer"));
         card.setMaxSize(width, Region.USE_PREF_SIZE);
         return styled(card, "dialog-card");
     }

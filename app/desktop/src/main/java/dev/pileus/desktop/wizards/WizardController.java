@@ -2,13 +2,14 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.fxml.FXML;
+import javafx.geometry.Dimension2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -30,14 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class WizardController<P> {
     private static final int LONGEST_WORDS = 400;
 
-    /// The width in pixels of a wizard dialog with a side panel or a wide page.
-    private static final int WIDE = 960;
+    /// The size of a wizard with several steps, which is as wide as a plan.
+    private static final Dimension2D USUAL = new Dimension2D(840, 620);
 
-    /// The width in pixels of a wizard dialog with neither a side panel nor a wide page.
-    private static final int NARROW = 640;
-
-    /// Minimum height in pixels, which keeps the buttons in place from one short page to the next.
-    private static final int STEADY_HEIGHT = 420;
+    /// The size of a wide wizard with several steps, and the width of a wide form.
+    private static final Dimension2D LARGE = new Dimension2D(960, 720);
 
     /// How long after a page change the second click of a double click on Next is ignored.
     private static final Duration DOUBLE_CLICK = Duration.ofMillis(300);
@@ -88,17 +86,26 @@ final class WizardController<P> {
     @FXML
     void initialize() {
         title.setText(messages.text(workflow.title()));
-        DialogScroll.fit(scroll);
         next.addEventFilter(MouseEvent.MOUSE_PRESSED, this::ignoreSecondClick);
         page.addEventFilter(KeyEvent.KEY_PRESSED, this::advanceFromChoice);
         if (workflow.steps().size() > 1) {
             head.getChildren().add(steps);
-            root.setMinHeight(STEADY_HEIGHT);
         }
         lifetime.bind(agreement.selectedProperty(), workflow.agreed);
         lifetime.follow(workflow.state(), this::show);
 
+        if (workflow.isWide() || beside.isVisible()) {
+            root.setPrefWidth(LARGE.getWidth());
+        }
+        sizeOf(workflow).ifPresent(size -> root.setPrefSize(size.getWidth(), size.getHeight()));
         workflow.follow(lifetime, this::showButtons);
+    }
+
+    /// Returns the size of a wizard with several steps; empty for a form, which fits its fields.
+    static Optional<Dimension2D> sizeOf(WizardWorkflow<?> workflow) {
+        return workflow.steps().size() > 1
+                ? Optional.of(workflow.isWide() ? LARGE : USUAL)
+                : Optional.empty();
     }
 
     @FXML
@@ -135,7 +142,7 @@ final class WizardController<P> {
         showError(state.error());
         back.setDisable(!workflow.canGoBack());
         Widgets.show(back, workflow.hasPageBefore());
-        Widgets.show(cancel, !waits || workflow.canStop(state.page()));
+        cancel.setDisable(waits && !workflow.canStop(state.page()));
         cancel.setText(messages.text(cancelTitle(waits, workflow.isEnd(state.page()))));
         if (!waits) {
             FxThread.later(() -> focus(state.page()));
@@ -161,9 +168,10 @@ final class WizardController<P> {
     private void showButtons() {
         showExtra(workflow.extra(workflow.page()));
         var text = workflow.nextTitle(workflow.page());
-        Widgets.show(next, text.isPresent());
-        next.setText(text.map(messages::text).orElse(""));
-        next.setDisable(!workflow.isReady());
+        // Stays until the last page, since Cancel would else move into its place.
+        Widgets.show(next, text.isPresent() || !workflow.isEnd(workflow.page()));
+        next.setText(messages.text(text.orElse(Phrase.of("wizard.next"))));
+        next.setDisable(text.isEmpty() || !workflow.isReady());
         agreement.setText(workflow.question().map(messages::text).orElse(""));
         Widgets.show(agreement, workflow.question().isPresent());
     }
@@ -230,8 +238,6 @@ final class WizardController<P> {
         var more = workflow.openBeside(wanted, messages, pageLife);
         beside.setContent(more.orElse(null));
         Widgets.show(beside, more.isPresent());
-        root.setPrefWidth(more.isPresent() || workflow.isWide(wanted) ? WIDE : NARROW);
-        root.setMaxWidth(root.getPrefWidth());
     }
 
     private void showError(Optional<WizardError> met) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
+import javafx.geometry.Dimension2D;
 import javafx.scene.Node;
 import javafx.util.Duration;
 
@@ -91,6 +92,11 @@ public final class WizardDialog {
             var bar = new StepsBar(workflow.steps(), messages);
             bar.show(workflow.reviewStep());
             return Optional.of(bar);
+        }
+
+        @Override
+        public Optional<Dimension2D> size() {
+            return WizardController.sizeOf(workflow);
         }
 
         @Override

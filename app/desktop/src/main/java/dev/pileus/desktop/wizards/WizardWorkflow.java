@@ -119,8 +119,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// @param shown ends when the page is left or the window changes its language
     protected abstract Node open(P page, Messages messages, Lifetime shown);
 
-    /// Returns whether a page needs the wide dialog even without a side panel.
-    protected boolean isWide(P page) {
+    /// Returns whether any page needs the wide dialog. A form with a side panel always gets it.
+    protected boolean isWide() {
         return false;
     }
 
@@ -131,7 +131,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return Optional.empty();
     }
 
-    /// Returns the title of the Next button; empty to hide the button.
+    /// Returns the title of the Next button; empty if the page leads no further.
     protected abstract Optional<Phrase> nextTitle(P page);
 
     /// Returns whether the page's input is complete and valid, so that [#advance] can be called.

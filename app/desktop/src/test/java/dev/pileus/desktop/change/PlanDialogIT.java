@@ -111,7 +111,7 @@ class PlanDialogIT {
                         Phrase.verbatim("No space left"));
         var failed = new PlanSheet.State(Phrase.of("plan.stage.failed"), Tone.DANGER);
         window.open(change, Optional.of(execution), Language.ENGLISH, Theme.LIGHT);
-        assertThat(window.button("#plan-run").isVisible()).isFalse();
+        assertThat(window.button("#plan-run").isDisabled()).isTrue();
 
         Desktop.act(() ->
                 execution.end(
@@ -141,7 +141,7 @@ class PlanDialogIT {
             execution.observeLink(lost);
         });
         assertThat(window.says(notice)).isTrue();
-        assertThat(window.button("#plan-run").isVisible()).isFalse();
+        assertThat(window.button("#plan-run").isDisabled()).isTrue();
 
         Desktop.act(() -> execution.observeLink(connected));
         assertThat(window.says(notice)).as("the answer is still missing").isTrue();

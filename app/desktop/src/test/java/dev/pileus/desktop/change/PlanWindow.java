@@ -29,6 +29,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 
@@ -77,8 +78,9 @@ public final class PlanWindow implements AutoCloseable {
                             host(),
                             new Tasks(),
                             lifetime);
-            var scene =
-                    new Scene(new StackPane(Screens.PLAN_DIALOG.open(messages, dialog)), 860, 800);
+            var card = (Region) Screens.PLAN_DIALOG.open(messages, dialog);
+            card.setMaxHeight(Double.MAX_VALUE);
+            var scene = new Scene(new StackPane(card), 860, 800);
             new Look(theme, language).dress(scene, lifetime);
             stage.setScene(scene);
             stage.show();

@@ -125,12 +125,12 @@ class PlanFileIT {
     }
 
     @Test
-    void saysWhyAPlanIsNotSavedOrOpened() throws IOException {
+    void offersNoFileForASecretAndSaysWhyAPlanIsNotOpened() throws IOException {
         open("ja", "dark");
-        save(new DefinitionChange.CreateProject("shop", "", Map.of("user.password", "hunter2")));
-        window.awaitSaid("「user.password」に機密情報");
-        window.photograph("plan-secret-ja");
-        assertThat(file()).doesNotExist();
+        var secret = Map.of("user.password", "hunter2");
+        Desktop.act(() -> plans.propose(new DefinitionChange.CreateProject("shop", "", secret)));
+        window.awaitClickable("#plan-run");
+        assertThat(window.shows("#plan-save")).isFalse();
         window.click("#plan-cancel");
 
         Files.writeString(file(), "pileus_plan: 1\n");

@@ -60,8 +60,12 @@ class ContrastTest {
 
     private static double contrast(Theme theme, Swatch text, Swatch ground) {
         var palette = Palette.of(theme);
-        double one = luminance(palette.colour(text));
-        double other = luminance(palette.colour(ground));
+        return contrast(palette.colour(text), palette.colour(ground));
+    }
+
+    static double contrast(Color text, Color ground) {
+        double one = luminance(text);
+        double other = luminance(ground);
         return (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
     }
 

@@ -26,6 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 /// stays open throughout, and with it every view, editor and dialog.
 public final class LoginActions {
     private static final double WIDTH = 640;
+    private static final double HEIGHT = 480;
 
     private final ClusterContext context;
     private final Shell shell;
@@ -143,7 +144,9 @@ public final class LoginActions {
                     Widgets.button(
                             "sign-on-cancel", messages.text("wizard.cancel"), lifetime::close);
             cancel.setCancelButton(true);
-            var body = new VBox(signOn.open(messages, shown));
+            var body =
+                    new VBox(16, Widgets.scrolled(signOn.open(messages, shown), "dialog-scroll"));
+            body.setPrefHeight(HEIGHT);
             body.getStylesheets().add(Widgets.styleSheet("/css/wizard.css"));
             return Widgets.dialog(body, WIDTH, cancel);
         }

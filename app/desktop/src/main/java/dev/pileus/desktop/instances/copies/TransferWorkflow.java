@@ -181,8 +181,7 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
 
     @Override
     protected Optional<Phrase> nextTitle(Page page) {
-        return Optional.of(
-                Phrase.of(page.target().isEmpty() ? "transfer.form.next" : "wizard.plan"));
+        return Optional.of(Phrase.of(page.target().isEmpty() ? "wizard.next" : "wizard.plan"));
     }
 
     @Override

@@ -134,7 +134,8 @@ final class FormPane {
         node.setCenter(
                 text.isBlank()
                         ? open(section())
-                        : scrolled(keys(form -> form.search(text, editor.member(), messages))));
+                        : scrolled(
+                                keys(form -> form.search(text, editor.member(), messages), false)));
         FxThread.later(() -> {
             node.applyCss();
             rows.ifPresent(shown -> shown.focus(focus));
@@ -148,7 +149,11 @@ final class FormPane {
         if (section.equals(PROFILES)) {
             return scrolled(new VBox(new ProfileList(editor).open(messages, content)));
         }
-        var body = keys(form -> form.fields(section, editor.member()));
+        // Few of a network's keys are ever set, unlike the limits of an instance.
+        boolean foldsUnset =
+                editor.form().getValue().subject() instanceof Entity.Network
+                        && place().focus().isEmpty();
+        var body = keys(form -> form.fields(section, editor.member()), foldsUnset);
         if (section.equals(RESOURCES)) {
             parts.forEach(
                     part -> body.getChildren().add(part.apply(editor).open(messages, content)));
@@ -159,8 +164,8 @@ final class FormPane {
         return scrolled(body);
     }
 
-    private VBox keys(Function<ConfigForm, List<SharedConfig.Field>> fields) {
-        var shown = new KeyRows(editor, fields, messages, content);
+    private VBox keys(Function<ConfigForm, List<SharedConfig.Field>> fields, boolean foldsUnset) {
+        var shown = new KeyRows(editor, fields, foldsUnset, messages, content);
         rows = Optional.of(shown);
         return new VBox(12, shown.node());
     }

@@ -32,14 +32,20 @@ final class KeyRows {
     private final Button more;
     private final VBox node;
     private int most = PAGE;
+    private boolean foldsUnset;
 
+    /// Creates the rows.
+    ///
+    /// @param foldsUnset whether the keys without a value are shown only on request
     KeyRows(
             FormEditor editor,
             Function<ConfigForm, List<Field>> fields,
+            boolean foldsUnset,
             Messages messages,
             Lifetime lifetime) {
         this.editor = editor;
         this.fields = fields;
+        this.foldsUnset = foldsUnset;
         this.messages = messages;
         members.setId("form-member");
         members.setAccessibleText(messages.text("forms.member"));
@@ -49,20 +55,19 @@ final class KeyRows {
         memberChoice =
                 Widgets.row(12, Widgets.label(messages.text("forms.member"), "form-name"), members);
         none = Widgets.uncut(messages.text("forms.search.none"), "form-note");
-        more =
-                Widgets.link(
-                        "form-more",
-                        "",
-                        () -> {
-                            most = Integer.MAX_VALUE;
-                            show(editor.form().getValue());
-                        });
+        more = Widgets.link("form-more", "", this::unfold);
         node = new VBox(memberChoice, FormColumns.heads(messages), list, none, more);
         lifetime.follow(editor.form(), this::show);
     }
 
     Node node() {
         return node;
+    }
+
+    private void unfold() {
+        most = Integer.MAX_VALUE;
+        foldsUnset = false;
+        show(editor.form().getValue());
     }
 
     void focus(String key) {
@@ -90,7 +95,8 @@ final class KeyRows {
                 list.getChildren().remove(Objects.requireNonNull(rows.remove(field)).node());
             }
         }
-        for (var field : wanted.subList(0, Math.min(most, wanted.size()))) {
+        var unfolded = wanted.stream().filter(field -> !isFolded(field, form));
+        for (var field : unfolded.limit(most).toList()) {
             if (!rows.containsKey(field)) {
                 var row = new KeyRow(editor, field, messages);
                 rows.put(field, row);
@@ -100,10 +106,17 @@ final class KeyRows {
         rows.replaceAll((field, row) ->
                 row.isOutdated(form) && !row.node().isFocusWithin() ? rebuilt(field, row) : row);
         rows.values().forEach(row -> row.show(form));
-        more.setText(messages.text("forms.more", wanted.size() - rows.size()));
+        more.setText(
+                messages.text(
+                        foldsUnset ? "forms.unset" : "forms.more", wanted.size() - rows.size()));
         Widgets.show(more, wanted.size() > rows.size());
         Widgets.show(none, wanted.isEmpty());
         Widgets.show(memberChoice, wanted.stream().anyMatch(field -> !field.member().isEmpty()));
+    }
+
+    /// Never folds a member's key, whose value may not have been read yet.
+    private boolean isFolded(Field field, ConfigForm form) {
+        return foldsUnset && field.member().isEmpty() && !form.isSet(field);
     }
 
     private KeyRow rebuilt(Field field, KeyRow outdated) {

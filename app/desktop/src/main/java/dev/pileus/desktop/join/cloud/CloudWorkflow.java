@@ -121,15 +121,15 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
     }
 
     @Override
-    protected boolean isWide(Page page) {
+    protected boolean isWide() {
         return true;
     }
 
     @Override
     protected Optional<Phrase> nextTitle(Page page) {
         return switch (page) {
-            case FIND -> Optional.of(Phrase.of(isResumed() ? "cloud.next.resume" : "cloud.next"));
-            case DISKS, NETWORK -> Optional.of(Phrase.of("cloud.next"));
+            case FIND -> Optional.of(Phrase.of(isResumed() ? "cloud.next.resume" : "wizard.next"));
+            case DISKS, NETWORK -> Optional.of(Phrase.of("wizard.next"));
             case REVIEW ->
                     Optional.of(
                             Phrase.of(

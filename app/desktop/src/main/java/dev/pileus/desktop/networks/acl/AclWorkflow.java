@@ -55,7 +55,7 @@ final class AclWorkflow extends FormWorkflow {
     }
 
     @Override
-    protected boolean isWide(Page page) {
+    protected boolean isWide() {
         return true;
     }
 

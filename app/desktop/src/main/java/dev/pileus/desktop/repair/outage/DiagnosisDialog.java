@@ -34,7 +34,8 @@ import javafx.scene.layout.VBox;
 /// @param member empty for the overview
 record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Commands commands)
         implements Content {
-    private static final double WIDTH = 820;
+    private static final double WIDTH = 840;
+    private static final double HEIGHT = 620;
     private static final int LOG_LINES = 20;
     private static final int MOST_MEMBERS = 20;
 
@@ -102,7 +103,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                                 "diagnosis-again", messages.text("outage.again"), session::ask),
                         close);
         card.setId("diagnosis");
-        card.setMinHeight(0);
+        card.setPrefHeight(HEIGHT);
         // The first button would else take the focus, and may be the repair of the database.
         FxThread.later(close::requestFocus);
         return card;

@@ -157,6 +157,15 @@ public record DefinitionPlan(
         return steps;
     }
 
+    /// Leaves out the members without settings of their own, unless nothing else is done.
+    @Override
+    public boolean isNotable(Object row) {
+        return presence.isCreated()
+                || !silent.isEmpty()
+                || !(row instanceof Step step && step.task() instanceof Define define)
+                || !wanted.members().getOrDefault(define.member(), Map.of()).isEmpty();
+    }
+
     @Override
     public List<Effect> effects(ClusterImage image) {
         if (wanted.kind() == Kind.NETWORK) {

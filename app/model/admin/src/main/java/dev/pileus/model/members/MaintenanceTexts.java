@@ -281,9 +281,7 @@ public final class MaintenanceTexts {
     }
 
     static List<Remark> obstacles(MaintenanceForecast forecast) {
-        return forecast.obstacles().stream()
-                .map(obstacle -> new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)))
-                .toList();
+        return forecast.obstacles().stream().map(CautionTexts::remark).toList();
     }
 
     /// Returns the warnings to show before the user confirms the plan.

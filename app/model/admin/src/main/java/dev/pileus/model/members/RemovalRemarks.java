@@ -33,7 +33,7 @@ final class RemovalRemarks {
 
         var obstacles = new ArrayList<Remark>();
         for (var obstacle : removal.obstacles()) {
-            obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)));
+            obstacles.add(CautionTexts.remark(obstacle));
         }
         removal.dependencies().forEach(dependency -> obstacles.add(dependency.remark()));
         obstacles.addAll(certainFailures());

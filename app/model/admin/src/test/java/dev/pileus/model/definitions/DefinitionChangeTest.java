@@ -80,9 +80,9 @@ class DefinitionChangeTest {
         return Stream.of(
                 planning(pool(false, "m2: /dev/sdb"), incus().image())
                         .steps(
-                                "m1 | prepare",
-                                "m2 | prepare | source=/dev/sdb",
-                                "m3 | prepare",
+                                "m1 | define on this member",
+                                "m2 | define on this member | source=/dev/sdb",
+                                "m3 | define on this member",
                                 "fast | create on all members")
                         .commands(
                                 "incus storage create fast zfs --target m1",
@@ -97,7 +97,7 @@ class DefinitionChangeTest {
                                 SampleImages.withPools(
                                         incus(), fast("Pending", List.of(), "m1", "m2")))
                         .steps(
-                                "m3 | prepare",
+                                "m3 | define on this member",
                                 "m2 | correct the settings | source=/dev/sdb",
                                 "fast | create on all members")
                         .commands(
@@ -110,7 +110,7 @@ class DefinitionChangeTest {
                                 SampleImages.withPools(
                                         lxd().status("Offline", "m3"),
                                         fast("Pending", List.of(), "m1", "m2")))
-                        .steps("m3 | prepare")
+                        .steps("m3 | define on this member")
                         .commands("lxc storage create fast zfs --target m3")
                         .cautions("m3: no answer.")
                         .result("“fast” is defined. Finish it when all members answer."),

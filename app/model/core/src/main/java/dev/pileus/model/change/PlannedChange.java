@@ -6,6 +6,7 @@ import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +45,17 @@ public interface PlannedChange {
         return Effect.cautions(inherentEffects());
     }
 
-    /// Returns the reasons why the plan cannot run; empty if it can.
+    /// Returns the reasons why the plan cannot run; empty if it can. A reason that passes by
+    /// itself, such as a list that is still being read, has the tone [Tone#ACCENT].
     default List<Remark> obstacles() {
         return List.of();
+    }
+
+    /// Returns whether the plan cannot run yet, and all its obstacles pass by themselves.
+    default boolean waits() {
+        var obstacles = obstacles();
+        return !obstacles.isEmpty()
+                && obstacles.stream().allMatch(obstacle -> obstacle.tone() == Tone.ACCENT);
     }
 
     /// Returns whether the plan is irreversible, so that it needs a review and has a red button; by
@@ -92,6 +101,12 @@ public interface PlannedChange {
     /// Returns whether the table is the plan's main content, so that its effects do not fold it.
     default boolean leadsWithTable() {
         return false;
+    }
+
+    /// Returns whether the row with this key tells the user anything. The window leaves out the
+    /// others; plan files and the command line list all.
+    default boolean isNotable(Object row) {
+        return true;
     }
 
     /// Returns whether the plan works on the hosts and not through the API. No lifecycle event

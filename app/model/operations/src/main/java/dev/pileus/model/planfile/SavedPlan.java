@@ -2,11 +2,13 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// The content of a plan file: a request, and the consequences that the user has reviewed.
 ///
@@ -35,19 +37,10 @@ public record SavedPlan(
     public static SavedPlan of(
             PlanRequest request, PlanFacts facts, PlannedCluster cluster, Messages messages)
             throws PlanFileException {
-        var secret = RequestSecrets.find(request);
-        if (secret.isPresent()) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
-        }
         var plan = Planner.plan(request, facts);
-        if (!plan.obstacles().isEmpty()) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.obstacle"));
-        }
-        if (plan.isEmpty()) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.empty"));
-        }
-        if (!RequestKinds.includes(request)) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.noRequest"));
+        var refusal = refusal(request, plan);
+        if (refusal.isPresent()) {
+            throw new PlanFileException(refusal.get());
         }
         return new SavedPlan(
                 plan.sheet(messages).title(),
@@ -55,6 +48,23 @@ public record SavedPlan(
                 cluster,
                 request,
                 Consequences.of(request, facts, messages));
+    }
+
+    /// Returns why a request's plan cannot be saved; empty if it can.
+    public static Optional<Phrase> refusal(PlanRequest request, PlannedChange plan) {
+        var secret = RequestSecrets.find(request);
+        if (secret.isPresent()) {
+            return Optional.of(Phrase.of("planfile.unsaved.secret", secret.get()));
+        }
+        if (!plan.obstacles().isEmpty()) {
+            return Optional.of(Phrase.of("planfile.unsaved.obstacle"));
+        }
+        if (plan.isEmpty()) {
+            return Optional.of(Phrase.of("planfile.unsaved.empty"));
+        }
+        return RequestKinds.includes(request)
+                ? Optional.empty()
+                : Optional.of(Phrase.of("planfile.unsaved.noRequest"));
     }
 
     /// Returns a name for the file, such as `member-evacuate-m2.yaml`.

@@ -101,7 +101,7 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
             return List.of(Remark.danger("command.plan.standalone"));
         }
         return Doubt.about(image, UnreadPart.Part.PROFILES).stream()
-                .map(doubt -> new Remark(Tone.DANGER, DoubtTexts.of(doubt)))
+                .map(DoubtTexts::obstacle)
                 .toList();
     }
 

@@ -28,9 +28,13 @@ public final class PlanBriefings {
             List<Remark> backups,
             ClusterImage image,
             Messages messages) {
-        var effects = plan.effects(image);
         var obstacles = plan.obstacles();
-
+        if (plan.waits()) {
+            var reads = new Phrase.Joined(" ", obstacles.stream().map(Remark::headline).toList());
+            var head = new Remark(Tone.ACCENT, reads, Phrase.of("effect.waits"));
+            return Briefing.under(head, List.of(), List.of());
+        }
+        var effects = plan.effects(image);
         var remarks =
                 Stream.of(sheet.verdicts(), sheet.remarks(), backups)
                         .flatMap(List::stream)

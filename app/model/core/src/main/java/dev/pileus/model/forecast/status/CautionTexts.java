@@ -1,6 +1,7 @@
 package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.cluster.live.LinkTexts;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.maintenance.Caution;
 import dev.pileus.model.forecast.maintenance.Obstacle;
 import dev.pileus.model.forecast.placement.ScriptletTexts;
@@ -161,6 +162,14 @@ public final class CautionTexts {
 
     private static Optional<Remark> caution(Phrase headline, Phrase detail) {
         return Optional.of(new Remark(Tone.CAUTION, headline, detail));
+    }
+
+    /// Returns an obstacle as a danger, unless the plan only waits for data.
+    public static Remark remark(Obstacle obstacle) {
+        return obstacle instanceof Obstacle.Unknown(var doubts)
+                        && doubts.stream().allMatch(Doubt.Pending.class::isInstance)
+                ? new Remark(Tone.ACCENT, DoubtTexts.of(doubts))
+                : new Remark(Tone.DANGER, obstacle(obstacle));
     }
 
     /// Returns the text that explains why the plan cannot run.

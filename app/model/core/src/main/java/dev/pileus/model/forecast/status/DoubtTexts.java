@@ -6,6 +6,8 @@ import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,6 +21,12 @@ public final class DoubtTexts {
     public static Phrase of(List<Doubt> doubts) {
         return new Phrase.Joined(
                 " ", doubts.stream().distinct().limit(MOST).map(DoubtTexts::of).toList());
+    }
+
+    /// Returns a doubt as the obstacle of a plan. Data that is still being read is no danger: the
+    /// plan waits for it.
+    public static Remark obstacle(Doubt doubt) {
+        return new Remark(doubt instanceof Doubt.Pending ? Tone.ACCENT : Tone.DANGER, of(doubt));
     }
 
     public static Phrase of(Doubt doubt) {

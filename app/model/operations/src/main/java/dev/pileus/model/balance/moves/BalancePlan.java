@@ -27,7 +27,6 @@ import dev.pileus.model.instances.mover.MoveBatch;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -96,7 +95,7 @@ record BalancePlan(
     private static List<Remark> unread(ClusterImage image) {
         return Stream.of(Part.MEMBERS, Part.INSTANCES, Part.POOLS, Part.NETWORKS, Part.PROJECTS)
                 .flatMap(part -> Doubt.about(image, part).stream())
-                .map(doubt -> new Remark(Tone.DANGER, DoubtTexts.of(doubt)))
+                .map(DoubtTexts::obstacle)
                 .toList();
     }
 

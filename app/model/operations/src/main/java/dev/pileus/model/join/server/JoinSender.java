@@ -31,7 +31,7 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
         /// forgotten it and is still standalone.
         record BrokenOff(Phrase why) implements End {}
 
-        /// The join has begun, and may still succeed.
+        /// The join may have begun, and may still succeed.
         record Unconfirmed(Phrase why) implements End {}
     }
 
@@ -50,13 +50,24 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
             accepted = server.cluster().join(request);
         } catch (ClientException failure) {
             var why = ErrorTexts.of(failure);
-            return OperationWatch.isRejection(failure)
-                    ? new End.Refused(why)
+            if (OperationWatch.isRejection(failure)) {
+                return new End.Refused(why);
+            }
+            return isAnswerLost(failure.failure())
+                    ? new End.Unconfirmed(why)
                     : new End.BrokenOff(why);
         }
         return accepted instanceof Accepted.Running(var operation)
                 ? judge(new OperationWatch(server, operation).await(timeout))
                 : new End.Joined();
+    }
+
+    /// Returns whether the server may have received the request, and begun to join.
+    private static boolean isAnswerLost(Failure failure) {
+        return failure instanceof Failure.NoAnswer
+                || failure instanceof Failure.ConnectionLost
+                || failure instanceof Failure.Unreadable
+                || failure instanceof Failure.Interrupted;
     }
 
     End judge(OperationEnd end) {

@@ -44,7 +44,7 @@ public record RemoteJoin(Connector connector, String certificate) {
             FAILED,
             /// The join has not begun, because it would erase the server's data.
             HOLDS_DATA,
-            /// The join has begun, and its end was not seen.
+            /// The join may have begun, and its end was not seen.
             UNCONFIRMED
         }
 

@@ -58,6 +58,13 @@ class JoinSenderTest {
     }
 
     @Test
+    void aJoinWhoseAnswerIsLostMayHaveBegun() {
+        server.losesAnswers("PUT /1.0/cluster", 1);
+
+        assertThat(send()).isInstanceOf(End.Unconfirmed.class);
+    }
+
+    @Test
     void aFailedOperationIsRefusedInTheServersWords() {
         assertThat(sender.judge(new OperationEnd.Failed("no pool")))
                 .isEqualTo(new End.Refused(Phrase.verbatim("no pool")));
