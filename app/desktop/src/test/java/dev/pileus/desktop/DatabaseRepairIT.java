@@ -271,11 +271,14 @@ class DatabaseRepairIT {
         triesAgainAfter("out of memory", window);
         window.click("#plan-run");
 
-        window.awaitSaid(
-                "The database works again, with the copy of m1. Now replace or remove m2, m3");
+        window.awaitNotice("The database works again");
         window.photograph("repaired-" + product);
+        window.openDetails();
+        window.awaitSaid("Replace or remove m2, m3");
+        window.photograph("repaired-list-" + product);
+        assertThat(host.isEmpty() || window.says("This connection does not reach m1")).isTrue();
+        window.click("#plan-cancel");
         if (!host.isEmpty()) {
-            window.awaitSaid("This connection does not reach m1");
             window.connect(cluster.socket("m1"), image -> image.members().size() == 3);
         }
         keepsTheCopyOfBefore(cluster.member("m1").stateDir());

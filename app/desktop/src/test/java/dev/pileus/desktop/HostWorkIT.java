@@ -200,10 +200,10 @@ class HostWorkIT {
                                             || text.contains("repair stopped"));
                 });
         window.photograph("repair-all-done");
-        assertThat(String.join(" ", window.notices()))
-                .contains(
-                        "replace or remove " + String.join(", ", lost),
-                        "Stopped and started again: " + String.join(", ", survivors));
+        window.openDetails();
+        window.awaitSaid("Replace or remove " + String.join(", ", lost));
+        window.awaitSaid("the instances on " + String.join(", ", survivors) + " run again");
+        window.click("#plan-cancel");
     }
 
     private static List<String> named(ClusterImage image, Predicate<ClusterMember> wanted) {

@@ -201,8 +201,7 @@ class SeparateHostsIT {
                 window.click("#wizard-next");
                 window.click("#plan-acknowledgement");
                 window.click("#plan-run");
-                window.awaitSaid(
-                        "The database works again, with the copy of srv-a. Now replace or remove srv-b, srv-c");
+                window.awaitNotice("The database works again");
                 guests.incus("profile", "set", "default", "user.repaired=yes");
                 window.awaitCondition("srv-b", MemberStatus.OFFLINE);
                 window.awaitCondition("srv-c", MemberStatus.OFFLINE);

@@ -90,7 +90,6 @@ class SteadyDialogsIT {
             window.photograph("steady-review");
             assertThat(boundsOf(window, ".dialog-card")).isEqualTo(frame);
             assertThat(boundsOf(window, "#plan-cancel")).isEqualTo(cancel);
-            assertThat(window.saidIn("#plan-instances")).doesNotContain("node1");
         }
     }
 

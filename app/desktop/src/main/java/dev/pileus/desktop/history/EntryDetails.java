@@ -4,6 +4,7 @@ import static dev.pileus.desktop.theme.Widgets.label;
 
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.EntryTexts;
+import dev.pileus.model.history.FieldTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.WorkEntries;
@@ -123,21 +124,22 @@ final class EntryDetails {
         }
         for (var change : entry.changes()) {
             int row = grid.getRowCount();
-            grid.add(Widgets.uncut(change.key(), "history-sentence"), 0, row);
+            var key = messages.text(FieldTexts.key(change.key()));
+            grid.add(Widgets.uncut(key, "history-sentence"), 0, row);
             if (change.hidden()) {
                 var hidden = Widgets.uncut(messages.text("history.details.hidden"), "quiet-text");
                 grid.add(hidden, 1, row, 2, 1);
             } else {
-                grid.add(value(change.before()), 1, row);
-                grid.add(value(change.after()), 2, row);
+                grid.add(value(change.key(), change.before()), 1, row);
+                grid.add(value(change.key(), change.after()), 2, row);
             }
         }
         return grid;
     }
 
-    private Node value(String value) {
+    private Node value(String key, String value) {
         return Widgets.uncut(
-                messages.text(EntryTexts.value(value)),
+                messages.text(FieldTexts.value(key, value)),
                 value.isEmpty() ? "quiet-text" : "history-sentence");
     }
 }

@@ -80,9 +80,8 @@ final class DatabaseFindings {
 
     private String role(String told) {
         return switch (told) {
-            case "voter" -> messages.text("map.role.voter");
-            case "stand-by" -> messages.text("map.role.standby");
-            case "spare" -> messages.text("repair.spare");
+            case "voter", "stand-by", "spare" ->
+                    messages.text("members.role." + told.replace("-", ""));
             default -> told;
         };
     }

@@ -8,6 +8,7 @@ import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.definitions.RsyncLosses;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
@@ -24,7 +25,11 @@ record RemovalEffects(RemovalPlan plan, ClusterImage image) {
         var effects =
                 new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
         if (removal.answers()) {
-            effects.add(Effect.remains(member()).because(Phrase.of("members.effect.storage")));
+            effects.add(
+                    isEmpty()
+                            ? Effect.of(Kind.NOTE, member(), "members.effect.empty")
+                            : Effect.remains(member())
+                                    .because(Phrase.of("members.effect.storage")));
             for (var move : removal.data().volumes()) {
                 move.target()
                         .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
@@ -35,6 +40,18 @@ record RemovalEffects(RemovalPlan plan, ClusterImage image) {
         return effects;
     }
 
+    /// Returns whether the member is known to hold no instance, no volume and no image's only copy.
+    private boolean isEmpty() {
+        var removal = plan.forecast();
+        var data = removal.data();
+        return image.member(removal.member()).isPresent()
+                && Doubt.aboutInstances(image, List.of()).isEmpty()
+                && image.instancesOn(removal.member()).isEmpty()
+                && data.volumesKnown()
+                && data.volumes().isEmpty()
+                && data.images().isEmpty();
+    }
+
     /// Returns what a removal by force loses; empty for a member that answers.
     List<Effect> losses() {
         var removal = plan.forecast();
@@ -42,7 +59,7 @@ record RemovalEffects(RemovalPlan plan, ClusterImage image) {
             return List.of();
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
-        var advice = advice(leftOut ? "repair.effect.save" : "members.effect.start");
+        var advice = advice(leftOut ? "members.effect.copy" : "members.effect.start");
         var rescue = advice("members.effect.rescue");
         var rescuable = removal.rescuable().stream().map(Affected::of).toList();
         var losses = new ArrayList<Effect>();

@@ -3,17 +3,22 @@ package dev.pileus.model.definitions;
 import static dev.pileus.model.change.PlanCase.planning;
 import static dev.pileus.model.change.SampleImages.incus;
 import static dev.pileus.model.change.SampleImages.lxd;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.PlanCase;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.SampleImages;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -74,6 +79,17 @@ class DefinitionChangeTest {
 
     private static ClusterImage shop(String usedBy) {
         return SampleImages.grouped(incus(), new Project("shop", "", Map.of(), List.of(usedBy)));
+    }
+
+    @Test
+    void onlyAMemberWithSettingsOfItsOwnIsNotable() {
+        var facts = PlanFacts.of(incus().image(), "");
+        var plan = (StepPlan) Planner.plan(pool(false, "m2: /dev/sdb"), facts);
+
+        assertThat(plan.steps())
+                .filteredOn(plan::isNotable)
+                .map(StepPlan.Step::subject)
+                .containsExactly("m2", "fast");
     }
 
     static Stream<PlanCase> plans() {

@@ -5,6 +5,7 @@ import dev.pileus.model.change.readback.ResultFinding.Kind;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 
@@ -18,7 +19,12 @@ final class PlanEvents {
         if (outcome.isDone() && plan.changesHosts()) {
             return Optional.of(
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
-                            .withDetail(outcome.remarks().getFirst().sentences()));
+                            .withDetail(
+                                    new Phrase.Joined(
+                                            " ",
+                                            outcome.remarks().stream()
+                                                    .map(Remark::sentences)
+                                                    .toList())));
         }
         if (outcome.isPartial()) {
             return Optional.of(

@@ -1,6 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Builds the localised texts of history entries.
 public final class EntryTexts {
@@ -150,11 +152,6 @@ public final class EntryTexts {
         return Phrase.of("history.kind." + code(kind));
     }
 
-    /// Returns a setting's value for display, or "not set" if it is empty.
-    public static Phrase value(String value) {
-        return value.isEmpty() ? Phrase.of("history.unset") : Phrase.verbatim(value);
-    }
-
     /// Returns an enum constant's name as used in message keys and exports, e.g. `storage-pool`.
     public static String code(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -170,7 +167,11 @@ public final class EntryTexts {
             case FailedOperation(var _, var _, var error) when error.isEmpty() ->
                     List.of(Phrase.of("history.withheld"));
             case LinkLoss(var error) when !error.isEmpty() -> List.of(StoredErrors.cause(error));
-            case StatusChange _, FailedOperation _, LinkLoss _ ->
+            case StatusChange(var _, var _, var message) ->
+                    Stream.of(States.remark(message))
+                            .filter(remark -> !remark.equals(Phrase.verbatim("")))
+                            .toList();
+            case FailedOperation _, LinkLoss _ ->
                     message(entry).isEmpty() ? List.of() : List.of(Phrase.verbatim(message(entry)));
         };
     }
@@ -225,12 +226,12 @@ public final class EntryTexts {
 
     private static Phrase change(ValueChange change) {
         return change.hidden()
-                ? Phrase.of("history.change.hidden", change.key())
+                ? Phrase.of("history.change.hidden", FieldTexts.key(change.key()))
                 : Phrase.of(
                         "history.change.values",
-                        change.key(),
-                        value(change.before()),
-                        value(change.after()));
+                        FieldTexts.key(change.key()),
+                        FieldTexts.value(change.key(), change.before()),
+                        FieldTexts.value(change.key(), change.after()));
     }
 
     private static Phrase event(String action, Phrase name) {

@@ -2,6 +2,7 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.text.Language;
@@ -110,6 +111,30 @@ class EventNamesTest {
                                 .text(EntryTexts.summary(entry)))
                 .isEqualTo(
                         "device “data” added (disk, path /data, source data) · devices.root.size 1GiB → 2GiB");
+    }
+
+    @Test
+    void translatesTheFieldsAndMessagesOfServers() {
+        var changes =
+                List.of(
+                        new ValueChange("location", "m1", "m2", false),
+                        new ValueChange("status", "Running", "Stopped", false),
+                        new ValueChange("status", "Online", "Evacuated", false));
+        var member = HistorySubject.member("m1");
+        var back =
+                new RecordedEntry.StatusChange(
+                        MemberStatus.OFFLINE, MemberStatus.ONLINE, "Fully operational");
+        var updated = new RecordedEntry.Reported("cluster-member-updated");
+        var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
+
+        assertThat(
+                        List.of(
+                                RecordedEntry.of(Instant.EPOCH, Tone.OK, back, member),
+                                RecordedEntry.of(Instant.EPOCH, Tone.OK, updated, member)
+                                        .with(changes)))
+                .map(entry -> japanese.text(EntryTexts.summary(entry)))
+                .allSatisfy(
+                        text -> assertThat(text).isNotEmpty().doesNotContainPattern("[A-Za-z]{2}"));
     }
 
     private static String text(String action, Language language) {

@@ -15,6 +15,7 @@ import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
@@ -27,6 +28,7 @@ import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlanEffectsTest {
@@ -116,6 +118,18 @@ class PlanEffectsTest {
         assertThat(effects(new DefinitionChange.Define(pool)))
                 .containsExactly("DATA_LOST All data on m1:/dev/sdb is erased");
         assertThat(effects(export).getFirst()).matches("DATA_LOST .*web.tar is overwritten");
+    }
+
+    @Test
+    void anEmptyMemberLosesNoData() {
+        var image = scene.image();
+        var facts = PlanFacts.of(image, "").with(new VolumeListing.All(), Optional.of(Map.of()));
+        var plan = Planner.plan(new MemberRequest.Remove("m4"), facts);
+
+        assertThat(plan.isDestructive()).isTrue();
+        assertThat(Briefings.effects(plan, image))
+                .contains("NOTE m4 holds no instances or volumes; its storage pools are deleted")
+                .noneMatch(line -> line.startsWith("DATA_LOST"));
     }
 
     @Test

@@ -80,12 +80,12 @@ public final class VerdictBriefings {
                         : answer.sentences());
     }
 
+    /// Says the ground itself; the line's colour is the answer.
     private static Line line(VerdictRow row, Instant now) {
-        var answer = Phrase.of("services.row", row.title(), RebootWords.answer(row.answer()));
-        var ground =
+        var source =
                 row.at().isEmpty()
-                        ? row.ground()
-                        : new Phrase.Joined(" ", List.of(row.ground(), row.age(now)));
-        return Line.of(new Remark(RebootWords.tone(row.answer()), answer, ground));
+                        ? Phrase.verbatim("")
+                        : new Phrase.Joined(" ", List.of(row.title(), row.age(now)));
+        return Line.of(new Remark(RebootWords.tone(row.answer()), row.ground(), source));
     }
 }

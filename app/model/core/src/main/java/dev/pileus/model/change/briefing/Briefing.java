@@ -106,8 +106,22 @@ public record Briefing(
     }
 
     /// Returns the lines to show below the headline. A first danger that is all of the headline is
-    /// not repeated, unless a caution follows, which would then read as its reason.
+    /// not repeated, unless a caution follows, which would then read as its reason. Nor is the
+    /// reason that the effect above has just given.
     public List<Line> linesBelow() {
+        var below = new ArrayList<Line>();
+        var reason = Phrase.verbatim("");
+        for (var line : withoutHeadline()) {
+            var remark = line.remark();
+            boolean repeats = line.kind().isPresent() && remark.detail().equals(reason);
+            var brief = new Remark(remark.tone(), remark.headline());
+            below.add(repeats ? new Line(brief, line.grounds(), line.effects()) : line);
+            reason = remark.detail();
+        }
+        return below;
+    }
+
+    private List<Line> withoutHeadline() {
         if (lines.isEmpty() || (lines.size() > 1 && lines.get(1).remark().tone() == Tone.CAUTION)) {
             return lines;
         }

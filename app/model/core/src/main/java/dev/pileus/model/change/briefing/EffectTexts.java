@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,6 +27,16 @@ public final class EffectTexts {
 
     /// A headline has more sentences only for a further kind of lasting harm.
     private static final int USUAL_SENTENCES = 2;
+
+    /// The kinds and subjects that have a headline of their own, since the general one would be
+    /// untrue: a client does not go down, and a member does not restart with its daemon.
+    private static final Set<String> OWN_HEADLINES =
+            Set.of(
+                    "DATA_LOST.MEMBER",
+                    "DATA_LOST.DATABASE",
+                    "DATA_CHANGED.DATABASE",
+                    "DOWN.CLIENT",
+                    "RESTARTS.MEMBER");
 
     private static final Phrase NONE = Phrase.verbatim("");
 
@@ -68,8 +79,17 @@ public final class EffectTexts {
                 grounds.add(new Remark(whole.tone(), sentence, whole.detail()));
             }
         }
-        effects.forEach(effect -> grounds.addAll(effect.details()));
+        effects.stream()
+                .flatMap(effect -> effect.details().stream())
+                .forEach(ground -> grounds.add(beyond(shown, ground)));
         return new Briefing.Line(shown, List.copyOf(grounds), effects);
+    }
+
+    /// Returns a ground without its headline, if the line gives that as its reason.
+    private static Remark beyond(Remark line, Remark ground) {
+        return ground.headline().equals(line.detail())
+                ? new Remark(ground.tone(), ground.detail())
+                : ground;
     }
 
     private static Remark remark(List<Effect> alike, int mostNamed) {
@@ -106,7 +126,13 @@ public final class EffectTexts {
                             grouped(alike, effect -> effect.subject().type()).stream()
                                     .map(EffectTexts::count)
                                     .toList());
-            var sentence = Phrase.of(headlineKey(alike.getFirst()), counts, subjects(alike).size());
+            var names = subjects(alike).stream().map(Affected::name).toList();
+            var sentence =
+                    Phrase.of(
+                            headlineKey(alike.getFirst()),
+                            counts,
+                            names.size(),
+                            Phrase.firstOf(names, MOST_NAMED, ", "));
             sentences.add(new Phrase.Told(new Capitalized(sentence)));
             red += alike.getFirst().tone() == Tone.DANGER ? 1 : 0;
         }
@@ -136,7 +162,10 @@ public final class EffectTexts {
     }
 
     private static String headlineKey(Effect effect) {
-        return "effect.headline." + effect.kind() + (effect.certain() ? "" : ".may");
+        var own = effect.kind() + "." + effect.subject().type();
+        return "effect.headline."
+                + (OWN_HEADLINES.contains(own) ? own : effect.kind())
+                + (effect.certain() ? "" : ".may");
     }
 
     private static Phrase count(List<Effect> ofType) {

@@ -50,7 +50,8 @@ public final class RebootWords {
             database.grounds().forEach(ground -> sentences.add(ground(ground)));
         }
         var down = verdict.quorum().ifDown();
-        if (database.answer() == Answer.NOW && down.state() == Quorum.State.SAFE) {
+        if (sentences.isEmpty()
+                || (database.answer() == Answer.NOW && down.state() == Quorum.State.SAFE)) {
             sentences.add(Phrase.of("inspector.reboot.quorum", down.online(), down.voters()));
         }
         return joined(sentences);

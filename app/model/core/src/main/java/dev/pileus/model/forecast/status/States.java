@@ -160,6 +160,26 @@ public final class States {
         };
     }
 
+    /// Translates a member's status as the server has worded it, if it is a known one.
+    public static Phrase ofMember(String status) {
+        var lower = status.toLowerCase(Locale.ROOT);
+        return switch (lower) {
+            case "online", "offline", "evacuated", "evacuating", "restoring", "blocked" ->
+                    Phrase.of("status.member." + lower);
+            default -> Phrase.verbatim(status);
+        };
+    }
+
+    /// Translates an instance's status as the server has worded it, if it is a known one.
+    public static Phrase ofInstance(String status) {
+        var lower = status.toLowerCase(Locale.ROOT);
+        return switch (lower) {
+            case "running", "ready", "stopped", "frozen", "error", "unknown" ->
+                    Phrase.of("status.instance." + lower);
+            default -> Phrase.verbatim(status);
+        };
+    }
+
     /// Returns an operation's status text.
     public static Phrase name(Operation operation) {
         return switch (operation.statusCode()) {

@@ -1,8 +1,11 @@
 package dev.pileus.model.history.timeline;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.status.RoleTexts;
+import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -65,36 +68,16 @@ public record MapChange(
     }
 
     private Phrase value(String text) {
+        if (kind == Kind.ROLES) {
+            return RoleTexts.of(List.of(text.split(", ", -1)));
+        }
         if (text.isEmpty()) {
             return Phrase.of("timeline.none");
         }
         return switch (kind) {
-            case STATUS -> StatusNames.ofMember(text);
-            case STATE -> StatusNames.ofInstance(text);
+            case STATUS -> States.ofMember(text);
+            case STATE -> States.ofInstance(text);
             default -> Phrase.verbatim(text);
         };
-    }
-
-    /// Translates the server's status texts, as far as they are known.
-    private static final class StatusNames {
-        private StatusNames() {}
-
-        static Phrase ofMember(String status) {
-            var lower = status.toLowerCase(Locale.ROOT);
-            return switch (lower) {
-                case "online", "offline", "evacuated", "evacuating", "restoring", "blocked" ->
-                        Phrase.of("status.member." + lower);
-                default -> Phrase.verbatim(status);
-            };
-        }
-
-        static Phrase ofInstance(String status) {
-            var lower = status.toLowerCase(Locale.ROOT);
-            return switch (lower) {
-                case "running", "ready", "stopped", "frozen", "error", "unknown" ->
-                        Phrase.of("status.instance." + lower);
-                default -> Phrase.verbatim(status);
-            };
-        }
     }
 }

@@ -116,11 +116,12 @@ public record MapDifference(List<MapChange> changes) {
             compare(Kind.ADDRESS, now, old.url(), now.url());
         }
 
-        /// Lists the member's roles without the leader role, since a change of leader is reported
-        /// separately.
+        /// Lists the member's roles with the leader as a voter, since a change of leader is
+        /// reported separately.
         private static String roles(RecordedMember member) {
             return member.roles().stream()
-                    .filter(role -> !role.equals(MemberRole.LEADER))
+                    .map(role -> MemberRole.votes(role) ? MemberRole.VOTER : role)
+                    .distinct()
                     .collect(Collectors.joining(", "));
         }
 

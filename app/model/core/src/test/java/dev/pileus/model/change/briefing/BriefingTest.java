@@ -13,6 +13,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BriefingTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
@@ -93,11 +95,52 @@ class BriefingTest {
     }
 
     @Test
+    void saysWhatHappensToClientsDaemonsAndTheDatabase() {
+        assertThat(headline(Effect.cutOff("laptop"))).isEqualTo("1 client can no longer connect.");
+        assertThat(headline(Effect.restarts(Affected.Type.MEMBER.named("m1"))))
+                .isEqualTo("1 daemon restarts.");
+        assertThat(headline(Effect.remains(Affected.Type.MEMBER.named("m1"))))
+                .isEqualTo("Anything left on m1 may be lost.");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void hasAHeadlineForEachKindAndSubject(Language language) {
+        var messages = new Messages(language, Clock.systemUTC());
+        for (var kind : Effect.Kind.values()) {
+            for (var type : Affected.Type.values()) {
+                var effect = Effect.of(kind, type.named("a"), "effect.silent");
+                var briefing =
+                        Briefing.of(List.of(effect, effect.certainIf(false)), List.of(), messages);
+
+                assertThat(messages.text(briefing.headline())).doesNotContain("effect.", "{");
+            }
+        }
+    }
+
+    @Test
+    void givesTheSameReasonOnlyOnceInARow() {
+        var reason = Phrase.verbatim("Try this.");
+        var effects =
+                List.of(
+                        Effect.deleted(instance("a")).because(reason),
+                        Effect.deleted(Affected.Type.VOLUME.named("b")).because(reason));
+
+        assertThat(Briefing.of(effects, List.of(), ENGLISH).linesBelow())
+                .map(line -> ENGLISH.text(line.remark().sentences()))
+                .containsExactly("a will be deleted Try this.", "b will be deleted");
+    }
+
+    @Test
     void aGoodHeadlineTakesTheColourOfAWarningBelowIt() {
         var warning = Briefing.Line.of(remark(Tone.CAUTION, "Mind."));
 
         assertThat(Briefing.under(remark(Tone.OK, "Done."), List.of(warning), List.of()).tone())
                 .isEqualTo(Tone.CAUTION);
+    }
+
+    private static String headline(Effect effect) {
+        return ENGLISH.text(Briefing.of(List.of(effect), List.of(), ENGLISH).headline());
     }
 
     private static List<String> lines(Briefing briefing) {

@@ -60,10 +60,7 @@ public record DatabaseRepair(
         var purpose = new ArrayList<Phrase>(List.of(Phrase.of("repair.survivor.purpose", name())));
         diagnosis.alternative().map(Remark::headline).ifPresent(purpose::addFirst);
         return List.of(
-                name(),
-                aftermath(),
-                commands().stateDirectory() + "/" + copy,
-                new Phrase.Joined(" ", purpose));
+                name(), commands().stateDirectory() + "/" + copy, new Phrase.Joined(" ", purpose));
     }
 
     @Override
@@ -127,15 +124,6 @@ public record DatabaseRepair(
         return survivors().names();
     }
 
-    /// Returns the instruction for dealing with the lost members, which could otherwise elect a
-    /// second leader.
-    private Phrase aftermath() {
-        var lost = lostMembers();
-        return lost.isEmpty()
-                ? Phrase.of("repair.lost.any")
-                : Phrase.of("repair.lost", String.join(", ", lost));
-    }
-
     @Override
     public List<Step> steps() {
         var reached = survivors().reached();
@@ -187,34 +175,30 @@ public record DatabaseRepair(
         survivors.startByHand().ifPresent(state::add);
         if (RepairProgress.isDone(outcome, recover())) {
             state.add(Phrase.of("repair.recovered", name()));
-            state.add(aftermath());
+            state.add(RepairSteps.aftermath(lostMembers()).sentences());
             markLost(context.server()).ifPresent(state::add);
         }
         return RepairProgress.saying(outcome, state);
     }
 
-    /// Reports success as a caution, because the lost members remain to be removed.
+    /// Reports success as a caution of one line, followed by the list of what is left to do.
     private Outcome recovered(Outcome outcome, ServerApi server) {
         var survivors = survivors();
-        var next = new ArrayList<Phrase>();
-        if (commands().stopsInstances()) {
-            next.add(Phrase.of("repair.runAgain", RepairSteps.names(survivors.reached())));
-        }
+        var tasks = new ArrayList<Remark>();
         if (RepairSteps.isUnreachable(server)) {
-            next.add(Phrase.of("repair.reconnect", name()));
+            tasks.add(Remark.caution("repair.reconnect", name()));
         }
-        markLost(server).ifPresent(next::add);
-        // A notice shortens the detail, but never the headline.
-        var headline =
-                survivors
-                        .startByHand()
-                        .<Phrase>map(start -> new Phrase.Joined(" ", List.of(text("done"), start)))
-                        .orElse(text("done"));
-        return new Outcome(
-                true,
-                List.of(new Remark(Tone.CAUTION, headline, new Phrase.Joined(" ", next))),
-                outcome.states(),
-                outcome.followUp());
+        survivors.startByHand().ifPresent(start -> tasks.add(new Remark(Tone.CAUTION, start)));
+        tasks.add(RepairSteps.aftermath(lostMembers()));
+        markLost(server).ifPresent(unmarked -> tasks.add(new Remark(Tone.CAUTION, unmarked)));
+        if (commands().stopsInstances()) {
+            tasks.add(Remark.caution("repair.runAgain", RepairSteps.names(survivors.reached())));
+        }
+        var remarks = new ArrayList<>(tasks);
+        var left = Phrase.of("repair.survivor.left", tasks.size());
+        remarks.addFirst(new Remark(Tone.CAUTION, text("done"), left));
+        remarks.add(new Remark(Tone.NEUTRAL, text("backup")));
+        return new Outcome(true, remarks, outcome.states(), outcome.followUp());
     }
 
     private Optional<Phrase> markLost(ServerApi server) {

@@ -68,7 +68,7 @@ public record ManualCommands(AdminCommands commands, String copy) {
         if (!othersFollow) {
             steps.add(instruction("startOthers", commands.start()));
         }
-        steps.add(new Instruction(Phrase.of("repair.lost.any"), List.of()));
+        steps.add(new Instruction(RepairSteps.aftermath(List.of()).sentences(), List.of()));
         return new Procedure(
                 Phrase.of("repair.byHand.recovery"),
                 Phrase.of("repair.byHand.recovery.explanation"),

@@ -12,19 +12,29 @@ import dev.pileus.model.cluster.ties.LocalVolume;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What a repair gives up and interrupts, from the last known state of the cluster.
 final class RepairEffects {
+    /// The most members whose recorded instances are named.
+    private static final int MOST_RECORDED = 4;
+
+    private static final Phrase ADVICE =
+            Phrase.of("repair.effect.save", Phrase.of("members.effect.copy"));
+
     private RepairEffects() {}
 
     static List<Effect> ofRecovery(Diagnosis diagnosis, SurvivingMembers survivors) {
         var commands = survivors.recovered().commands();
         var effects = new ArrayList<>(ofStop(commands, survivors.names()));
-        diagnosis
-                .othersWithCopy(false)
-                .forEach(member -> effects.addAll(storedOn(member, diagnosis.image())));
+        var lost = diagnosis.othersWithCopy(false);
+        var image = diagnosis.image();
+        var known = lost.stream().flatMap(member -> storedOn(member, image).stream()).toList();
+        effects.addAll(known);
+        effects.addAll(unknownOn(lost, image, known.stream().anyMatch(RepairEffects::advises)));
         effects.add(
                 Effect.of(Kind.DATA_LOST, Affected.DATABASE, "repair.effect.latest")
                         .certainIf(false));
@@ -38,10 +48,7 @@ final class RepairEffects {
     static List<Effect> ofStop(AdminCommands commands, List<String> members) {
         var grounds =
                 RepairSteps.instancesStop(commands, Phrase.verbatim(String.join(", ", members)));
-        var reason =
-                commands.stopsInstances()
-                        ? Phrase.of("repair.effect.instances")
-                        : Phrase.verbatim("");
+        var reason = grounds.stream().map(Remark::headline).findFirst().orElse(Phrase.verbatim(""));
         return members.stream()
                 .map(Affected.Type.MEMBER::named)
                 .map(member -> Effect.of(Kind.RESTARTS, member, "repair.effect.daemon"))
@@ -71,18 +78,36 @@ final class RepairEffects {
                 }
             }
         }
-        if (image.member(member).isEmpty()
-                || image.isRestricted()
-                || !image.isCurrent(Part.INSTANCES)
-                || !image.isCurrent(Part.POOLS)) {
-            effects.add(unknownOn(member, image));
-        }
         return effects;
     }
 
+    private static boolean advises(Effect effect) {
+        return effect.cause().reason().equals(ADVICE);
+    }
+
+    /// Returns the members whose contents are not known, with one reason so that they share a line.
+    ///
+    /// @param advised whether another line says how to keep the data
+    private static List<Effect> unknownOn(List<String> lost, ClusterImage image, boolean advised) {
+        boolean read =
+                !image.isRestricted()
+                        && image.isCurrent(Part.INSTANCES)
+                        && image.isCurrent(Part.POOLS);
+        var members = lost.stream().filter(name -> !read || image.member(name).isEmpty()).toList();
+        var recorded = members.stream().flatMap(member -> recordedOn(member, image).stream());
+        var sentences = new ArrayList<>(recorded.limit(MOST_RECORDED).toList());
+        if (!advised) {
+            sentences.add(ADVICE);
+        }
+        var reason = sentences.isEmpty() ? ADVICE : new Phrase.Joined(" ", sentences);
+        return members.stream()
+                .map(Affected.Type.MEMBER::named)
+                .map(member -> atRisk(member, "repair.effect.unknown").because(reason))
+                .toList();
+    }
+
     /// Names the recorded instances, which prove nothing about what the member holds now.
-    private static Effect unknownOn(String member, ClusterImage image) {
-        var effect = atRisk(Affected.Type.MEMBER.named(member), "repair.effect.unknown");
+    private static Optional<Phrase> recordedOn(String member, ClusterImage image) {
         var recorded =
                 OutageFacts.of(image).recorded().getOrDefault(member, List.of()).stream()
                         .filter(key -> image.instance(key).isEmpty())
@@ -90,13 +115,12 @@ final class RepairEffects {
                         .sorted()
                         .toList();
         return recorded.isEmpty()
-                ? effect
-                : effect.because(
+                ? Optional.empty()
+                : Optional.of(
                         Phrase.of(
                                 "repair.effect.recorded",
                                 member,
-                                Phrase.firstOf(recorded, 8, ", "),
-                                Phrase.of("repair.effect.save")));
+                                Phrase.firstOf(recorded, 8, ", ")));
     }
 
     private static Effect givenUp(Affected subject) {
@@ -105,8 +129,6 @@ final class RepairEffects {
 
     /// The loss is not certain: the repair erases nothing, and a replacement can keep the disks.
     private static Effect atRisk(Affected subject, String statement) {
-        return Effect.of(Kind.DATA_LOST, subject, statement)
-                .certainIf(false)
-                .because(Phrase.of("repair.effect.save"));
+        return Effect.of(Kind.DATA_LOST, subject, statement).certainIf(false).because(ADVICE);
     }
 }

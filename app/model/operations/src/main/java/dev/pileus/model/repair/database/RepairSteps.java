@@ -103,6 +103,18 @@ final class RepairSteps {
                 : List.of();
     }
 
+    /// Returns what to do with the lost members, which could otherwise elect a second leader.
+    ///
+    /// @param lost empty if their names are not known
+    static Remark aftermath(List<String> lost) {
+        return new Remark(
+                Tone.CAUTION,
+                lost.isEmpty()
+                        ? Phrase.of("repair.lost.any")
+                        : Phrase.of("repair.lost", String.join(", ", lost)),
+                Phrase.of("repair.lost.detail"));
+    }
+
     /// Returns a warning if the inspected member's name was given by the user and not confirmed by
     /// its database.
     static List<Remark> unverified(Inspection member) {

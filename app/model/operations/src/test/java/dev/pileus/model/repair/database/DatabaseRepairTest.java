@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
@@ -54,9 +55,7 @@ class DatabaseRepairTest {
         var plan = plan(host(), Product.INCUS, "m3 m4", "m3 m4");
 
         assertThat(plan.steps()).map(StepPlan.Step::subject).containsOnly("m3");
-        assertThat(plan.text("done").in(ENGLISH))
-                .contains(
-                        "copy of m3", "replace or remove m1, m2, m5", "Never start a lost member");
+        assertThat(plan.subtitle().in(ENGLISH)).contains("The database of m3");
         assertThat(plan.acknowledgement().orElseThrow().in(ENGLISH)).contains("m1, m2, m5");
     }
 
@@ -169,7 +168,21 @@ class DatabaseRepairTest {
                                 "\n",
                                 Briefings.effects(new DatabaseRepair(diagnosis, "copy"), image)))
                 .contains("may be lost", "m1 held web", "m2 held db")
+                .containsOnlyOnce("Replace…")
                 .doesNotContain("kept");
+    }
+
+    @Test
+    void saysOnceThatInstancesStop() {
+        var plan = plan(host(), Product.INCUS, "m3", "m3");
+
+        var texts =
+                Briefings.of(plan, plan.diagnosis().image()).linesBelow().stream()
+                        .flatMap(line ->
+                                Stream.concat(Stream.of(line.remark()), line.grounds().stream()))
+                        .map(remark -> remark.sentences().in(ENGLISH));
+
+        assertThat(String.join("\n", texts.toList())).containsOnlyOnce("instances on m3");
     }
 
     private String effects(Scene scene) {
@@ -234,10 +247,15 @@ class DatabaseRepairTest {
 
         assertThat(outcome.isDone()).isTrue();
         assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(outcome.summary().in(ENGLISH))
+                .isEqualTo(
+                        "The database works again. Never start a lost member. 4 things are left to do.");
         assertThat(host.read("calls")).contains("waitready");
         assertThat(said(outcome))
                 .contains(
                         "works again",
+                        "Replace or remove m1, m2, m4, m5.",
+                        "copy of m3",
                         "does not reach m3: connect to it",
                         "m1, m2, m4, m5 could not be marked");
     }
@@ -317,6 +335,8 @@ class DatabaseRepairTest {
     }
 
     private static String said(Outcome outcome) {
-        return outcome.summary().in(ENGLISH);
+        return String.join(
+                " ",
+                outcome.remarks().stream().map(remark -> remark.sentences().in(ENGLISH)).toList());
     }
 }

@@ -68,7 +68,7 @@ class SurvivingMembersTest {
                 .contains("3 members are interrupted");
         assertThat(outcome.isDone()).isTrue();
         assertThat(said(outcome))
-                .contains("replace or remove m1, m2:", "Stopped and started again: m3, m4, m5.");
+                .contains("Replace or remove m1, m2.", "instances on m3, m4, m5 run again");
         assertThat(host("m4").read("calls"))
                 .isEqualTo("cluster show\nstop\nstart\nwaitready --timeout 2\n");
         assertThat(hosts.values()).allMatch(host -> host.has("running") && host.has("state/copy"));
@@ -195,6 +195,8 @@ class SurvivingMembersTest {
     }
 
     private static String said(Outcome outcome) {
-        return outcome.summary().in(ENGLISH);
+        return String.join(
+                " ",
+                outcome.remarks().stream().map(remark -> remark.sentences().in(ENGLISH)).toList());
     }
 }
