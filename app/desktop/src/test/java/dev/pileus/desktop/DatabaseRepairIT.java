@@ -229,6 +229,7 @@ class DatabaseRepairIT {
             window.awaitSaid("ssh does not reach " + stranger);
             window.type("#repair-host", host);
         }
+        var moves = new DialogMoves(window.scene());
         window.tick("#repair-show-commands");
         window.type("#repair-admin", "/bin/false");
         window.click("#wizard-next");
@@ -276,6 +277,7 @@ class DatabaseRepairIT {
         window.openDetails();
         window.awaitSaid("Replace or remove m2, m3");
         window.photograph("repaired-list-" + product);
+        assertThat(moves.noted()).isEmpty();
         assertThat(host.isEmpty() || window.says("This connection does not reach m1")).isTrue();
         window.click("#plan-cancel");
         if (!host.isEmpty()) {

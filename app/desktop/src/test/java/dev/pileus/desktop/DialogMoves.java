@@ -44,7 +44,10 @@ final class DialogMoves {
                 && last.window().equals(now.window())
                 && !last.equals(now)) {
             var title = ((Labeled) card.lookup(".dialog-title")).getText();
-            moves.add("%s: from %s to %s".formatted(title, last, now));
+            moves.add(
+                    "%s: %s"
+                            .formatted(
+                                    title, last.frame().equals(now.frame()) ? "Cancel" : "frame"));
         }
         last = now;
     }

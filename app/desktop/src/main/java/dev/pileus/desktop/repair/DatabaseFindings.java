@@ -81,7 +81,7 @@ final class DatabaseFindings {
     private String role(String told) {
         return switch (told) {
             case "voter", "stand-by", "spare" ->
-                    messages.text("members.role." + told.replace("-", ""));
+                    messages.text("settings.role." + told.replace("-", ""));
             default -> told;
         };
     }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.repair;
 
 import dev.pileus.api.Product;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.change.BriefingPane;
 import dev.pileus.desktop.repair.MemberAccess.Way;
 import dev.pileus.desktop.repair.RepairWorkflow.Page;
 import dev.pileus.desktop.theme.Widgets;
@@ -25,10 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
 /// Draws the pages of the wizard that repairs the database.
 final class RepairPages {
@@ -98,20 +101,18 @@ final class RepairPages {
         return remarks.isEmpty() ? Optional.empty() : Optional.of(form.node());
     }
 
-    private Form findings() {
-        return verdict()
-                .changing(
-                        "repair-members",
-                        () ->
-                                Optional.of(workflow.diagnosis.get())
-                                        .filter(found -> !found.members().isEmpty())
-                                        .map(found ->
-                                                new DatabaseFindings(found, messages).table()),
-                        workflow.diagnosis);
+    private Form withMembers(Form form) {
+        return form.changing(
+                "repair-members",
+                () ->
+                        Optional.of(workflow.diagnosis.get())
+                                .filter(found -> !found.members().isEmpty())
+                                .map(found -> new DatabaseFindings(found, messages).table()),
+                workflow.diagnosis);
     }
 
     private Node findOut() {
-        return findings()
+        return withMembers(verdict())
                 .changing("repair-product-choice", this::product)
                 .changing("repair-member-choice", this::member, workflow.names)
                 .section(Phrase.of("repair.reach"))
@@ -197,24 +198,29 @@ final class RepairPages {
                 .code("repair-" + name, value, Phrase.verbatim(""));
     }
 
+    /// Draws the losses before the choice, and the evidence after it, where it may need scrolling.
     private Node choose(Inspection inspected) {
         var form =
                 showing(
-                        findings(),
-                        "repair-advice",
-                        found ->
-                                Optional.of(found)
-                                        .filter(_ -> found.finding() == Finding.LOST)
-                                        .map(SurvivorAdvice::of),
-                        advice -> advice.map(given -> remark(given.remark(inspected.member()))));
-        showing(form, "repair-unreached", Diagnosis::failedInspections, this::remarks);
+                        verdict(),
+                        "repair-losses",
+                        this::losses,
+                        losses -> price(inspected, losses));
         showing(
                 form.section(Phrase.of("repair.recipes", inspected.member())),
                 "repair-recipes",
                 Diagnosis::recipes,
                 recipes -> Optional.of(form().options(workflow.recipe, options(recipes)).node()));
-        return showing(form, "repair-losses", this::losses, losses -> price(inspected, losses))
-                .node();
+        showing(
+                form,
+                "repair-advice",
+                found ->
+                        Optional.of(found)
+                                .filter(_ -> found.finding() == Finding.LOST)
+                                .map(SurvivorAdvice::of),
+                advice -> advice.map(given -> remark(given.remark(inspected.member()))));
+        showing(form, "repair-unreached", Diagnosis::failedInspections, this::remarks);
+        return withMembers(form).node();
     }
 
     /// Returns what a recovery would lose; nothing unless one is offered.
@@ -228,15 +234,19 @@ final class RepairPages {
                         .filter(effect -> effect.kind().isLasting())
                         .filter(effect -> !effect.subject().equals(Affected.DATABASE))
                         .toList();
-        return Briefing.of(losses, List.of(), messages).lines().stream()
+        return Briefing.of(losses, List.of(), messages).linesBelow().stream()
                 .map(Briefing.Line::remark)
                 .toList();
     }
 
     private Optional<Node> price(Inspection survivor, List<Remark> losses) {
-        var form = form().section(Phrase.of("repair.price", survivor.member()));
-        losses.forEach(loss -> form.verdict(loss.tone(), loss.headline(), loss.detail()));
-        return losses.isEmpty() ? Optional.empty() : Optional.of(form.node());
+        var place = new VBox();
+        var head = Remark.danger("repair.price", survivor.member());
+        new BriefingPane(place, messages, new SimpleBooleanProperty(), _ -> List.of())
+                .show(
+                        Briefing.under(
+                                head, losses.stream().map(Briefing.Line::of).toList(), List.of()));
+        return losses.isEmpty() ? Optional.empty() : Optional.of(place);
     }
 
     private static List<Option<Recipe>> options(List<Recipe> recipes) {

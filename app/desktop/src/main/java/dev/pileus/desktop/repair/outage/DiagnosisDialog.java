@@ -63,11 +63,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                     "state",
                     this::withoutCause,
                     (part, remark) -> remark.ifPresent(said -> remark(part, said)));
-            add(
-                    form,
-                    "causes",
-                    now -> diagnosed(now).map(MemberDiagnosis::findings).orElse(List.of()),
-                    DiagnosisDialog::causes);
+            add(form, "causes", this::causesIn, DiagnosisDialog::causes);
             addLog(form, lifetime);
         }
         add(form, "ways", State::ways, this::ways);
@@ -183,8 +179,20 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         }
     }
 
-    private static void causes(Form form, List<OutageFinding> findings) {
-        for (var finding : findings) {
+    /// A member's findings.
+    ///
+    /// @param hasButton whether a way out does the work, so that their commands are folded
+    private record Causes(List<OutageFinding> findings, boolean hasButton) {}
+
+    private Causes causesIn(State now) {
+        return new Causes(
+                diagnosed(now).map(MemberDiagnosis::findings).orElse(List.of()),
+                now.ways().stream()
+                        .anyMatch(way -> way.recommended() && way.members().contains(member)));
+    }
+
+    private static void causes(Form form, Causes causes) {
+        for (var finding : causes.findings()) {
             form.verdict(
                             finding.tone(),
                             finding.headline(),
@@ -192,25 +200,34 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                     .section(Phrase.of("outage.next"))
                     .add(Widgets.paragraph(form.messages().text(finding.next())));
             if (!finding.command().isEmpty()) {
-                form.command(finding.command());
+                var command = form.part().command(finding.command()).node();
+                command.setId("diagnosis-command");
+                form.block(
+                        causes.hasButton()
+                                ? folded(command, "outage.commands", form.messages())
+                                : command);
             }
         }
+    }
+
+    /// Hides a node behind a link, whose texts are those of `key` with `.show` and `.hide`.
+    private static Node folded(Node node, String key, Messages messages) {
+        Widgets.show(node, false);
+        var toggle =
+                Widgets.link(
+                        node.getId() + "-toggle", "", () -> Widgets.show(node, !node.isVisible()));
+        toggle.textProperty()
+                .bind(
+                        node.visibleProperty()
+                                .map(open -> messages.text(key + (open ? ".hide" : ".show"))));
+        return new VBox(6, toggle, node);
     }
 
     private void addLog(Form form, Lifetime lifetime) {
         var messages = form.messages();
         var lines = Widgets.styled(new VBox(4), "command-box");
         lines.setId("diagnosis-log");
-        var toggle =
-                Widgets.link(
-                        "diagnosis-log-toggle", "", () -> Widgets.show(lines, !lines.isVisible()));
-        toggle.textProperty()
-                .bind(
-                        lines.visibleProperty()
-                                .map(open ->
-                                        messages.text(
-                                                open ? "outage.log.hide" : "outage.log.show")));
-        var part = new VBox(6, toggle, lines);
+        var part = folded(lines, "outage.log", messages);
         form.block(part);
         var found = session.state().map(this::diagnosed);
         lifetime.follow(

@@ -155,7 +155,10 @@ class OutageWindowIT {
                 .containsSubsequence("Bring node3 back…", "Repair the database…");
         console.click("#diagnosis-of-node3");
         assertThat(console.shows("#diagnosis-log")).isFalse();
+        assertThat(console.shows("#diagnosis-command")).isFalse();
         inspect("outage-cause", "#diagnosis");
+        console.click("#diagnosis-command-toggle");
+        assertThat(console.shows("#diagnosis-command")).isTrue();
         console.click("#diagnosis-log-toggle");
         console.photograph("outage-log");
         assertThat(String.join("\n", console.saidIn("#diagnosis-log")))

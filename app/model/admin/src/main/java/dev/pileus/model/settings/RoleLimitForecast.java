@@ -45,7 +45,7 @@ public record RoleLimitForecast(
         }
 
         public Phrase title() {
-            return Phrase.of("members.role." + name().toLowerCase(Locale.ROOT));
+            return Phrase.of("settings.role." + name().toLowerCase(Locale.ROOT));
         }
     }
 

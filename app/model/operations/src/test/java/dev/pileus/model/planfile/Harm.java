@@ -1,14 +1,15 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.model.text.Language;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A harm, with the words for it in the first sentence of a headline.
 enum Harm {
     LOSS("lost", "失われ"),
     CHANGE("Data of", "のデータが変わ"),
-    OUTAGE("down", "止ま"),
-    INTERRUPTION("interrupted", "中断"),
+    OUTAGE("down|connect", "止ま|接続できな"),
+    INTERRUPTION("interrupted|restart", "中断|再起動"),
     NONE("", "");
 
     private final String english;
@@ -23,7 +24,9 @@ enum Harm {
         var first = headline.split("[.。]", 2)[0];
         return Stream.of(values())
                 .filter(harm ->
-                        first.contains(language == Language.ENGLISH ? harm.english : harm.japanese))
+                        Pattern.compile(language == Language.ENGLISH ? harm.english : harm.japanese)
+                                .matcher(first)
+                                .find())
                 .findFirst()
                 .orElseThrow();
     }

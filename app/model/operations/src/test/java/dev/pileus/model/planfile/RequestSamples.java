@@ -73,7 +73,7 @@ final class RequestSamples {
     private static final String HARMS =
             """
             LOSS copy-rebuild definition-delete-image definition-delete-storage-pool
-            LOSS instance-delete instance-delete-snapshot instance-revert member-remove prune
+            LOSS instance-delete instance-delete-snapshot instance-revert prune
             LOSS replace volume-batch volume-delete volume-delete-snapshot volume-revert
             CHANGE put-back
             OUTAGE access-revoke-client config-of-instance
@@ -84,6 +84,7 @@ final class RequestSamples {
             INTERRUPTION member-certificate restart-daemon
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
             INTERRUPTION member-evacuate-several member-restore-several
+            NONE member-remove
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof
             NONE cluster-form cluster-revoke-token config-of-image config-of-member

@@ -23,13 +23,15 @@ public final class RoleTexts {
 
     private static Phrase inDatabase(List<String> roles) {
         if (roles.contains(MemberRole.LEADER)) {
-            return Phrase.of("members.role.leader");
+            return Phrase.of("settings.role.leader");
         }
         if (roles.stream().anyMatch(MemberRole::votes)) {
-            return Phrase.of("members.role.voter");
+            return Phrase.of("settings.role.voter");
         }
         return Phrase.of(
-                roles.contains(MemberRole.STANDBY) ? "members.role.standby" : "members.role.spare");
+                roles.contains(MemberRole.STANDBY)
+                        ? "settings.role.standby"
+                        : "settings.role.spare");
     }
 
     private static boolean isAssignedByServer(String role) {

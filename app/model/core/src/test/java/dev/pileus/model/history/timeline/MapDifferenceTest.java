@@ -64,7 +64,7 @@ class MapDifferenceTest {
                         "m3 was restored",
                         "m2 answers again",
                         "m2 became the leader",
-                        "Roles of m3: database → none",
+                        "Roles of m3: voter → spare",
                         "Failure domain of m3: a → b",
                         "Groups of m3: none → gpu");
     }

@@ -32,7 +32,7 @@ public final class RunWords {
     }
 
     public static Phrase role(MemberRun.Role role) {
-        return Phrase.of("members.role." + word(role).replace("-", ""));
+        return Phrase.of("settings.role." + word(role).replace("-", ""));
     }
 
     /// Returns the label of a choice offered by a paused run; for a retry or a skip, it names the

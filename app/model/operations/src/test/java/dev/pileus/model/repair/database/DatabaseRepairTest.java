@@ -313,7 +313,8 @@ class DatabaseRepairTest {
                                 .filter(command -> !command.isEmpty())
                                 .toList());
         assertThat(recovery.cautions()).hasSize(1);
-        assertThat(recovery.steps().getLast().text().in(ENGLISH)).contains("by force", "never");
+        assertThat(recovery.steps().getLast().text().in(ENGLISH))
+                .contains("by force", "Never start");
     }
 
     private StandInHost host() {

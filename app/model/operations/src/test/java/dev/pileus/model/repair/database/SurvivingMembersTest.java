@@ -65,7 +65,7 @@ class SurvivingMembersTest {
         var outcome = run(plan);
 
         assertThat(Briefings.of(plan, plan.diagnosis().image()).headline().in(ENGLISH))
-                .contains("3 members are interrupted");
+                .contains("3 daemons restart");
         assertThat(outcome.isDone()).isTrue();
         assertThat(said(outcome))
                 .contains("Replace or remove m1, m2.", "instances on m3, m4, m5 run again");
