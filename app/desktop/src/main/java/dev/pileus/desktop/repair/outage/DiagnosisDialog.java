@@ -204,14 +204,14 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                 command.setId("diagnosis-command");
                 form.block(
                         causes.hasButton()
-                                ? folded(command, "outage.commands", form.messages())
+                                ? folded(command, "outage.commands.", form.messages())
                                 : command);
             }
         }
     }
 
-    /// Hides a node behind a link, whose texts are those of `key` with `.show` and `.hide`.
-    private static Node folded(Node node, String key, Messages messages) {
+    /// Hides a node behind a link, whose texts are `show` and `hide` below a prefix of keys.
+    private static Node folded(Node node, String prefix, Messages messages) {
         Widgets.show(node, false);
         var toggle =
                 Widgets.link(
@@ -219,7 +219,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         toggle.textProperty()
                 .bind(
                         node.visibleProperty()
-                                .map(open -> messages.text(key + (open ? ".hide" : ".show"))));
+                                .map(open -> messages.text(prefix + (open ? "hide" : "show"))));
         return new VBox(6, toggle, node);
     }
 
@@ -227,7 +227,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         var messages = form.messages();
         var lines = Widgets.styled(new VBox(4), "command-box");
         lines.setId("diagnosis-log");
-        var part = folded(lines, "outage.log", messages);
+        var part = folded(lines, "outage.log.", messages);
         form.block(part);
         var found = session.state().map(this::diagnosed);
         lifetime.follow(
