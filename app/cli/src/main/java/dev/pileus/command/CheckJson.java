@@ -67,13 +67,20 @@ final class CheckJson {
 
     private static void addChecks(CheckResult result, ObjectNode document, Messages messages) {
         var findings = document.putArray("findings");
+        var causes = result.report().causes();
         for (var finding : result.report().findings()) {
-            findings.addObject()
-                    .put("code", finding.code().name())
-                    .put("severity", finding.severity().word())
-                    .put("subject", finding.subject())
-                    .put("message", messages.text(finding.message()))
-                    .put("remedy", messages.text(finding.remedy().advice()));
+            var entry =
+                    findings.addObject()
+                            .put("code", finding.code().name())
+                            .put("severity", finding.severity().word())
+                            .put("subject", finding.subject())
+                            .put("message", messages.text(finding.message()))
+                            .put("remedy", messages.text(finding.remedy().advice()));
+            causes.causeOf(finding)
+                    .ifPresent(cause ->
+                            entry.putObject("caused_by")
+                                    .put("code", cause.code().name())
+                                    .put("subject", cause.subject()));
         }
         var unchecked = document.putArray("unchecked");
         add(result.report().unchecked(), true, unchecked, messages);

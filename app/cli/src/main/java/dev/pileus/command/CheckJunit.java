@@ -82,7 +82,9 @@ final class CheckJunit {
             var report = result.report();
             tests += report.findings().size() + report.unchecked().size() + report.passed().size();
             tests += skippedCount(result);
-            failures += report.count(Severity.ERROR) + report.count(Severity.WARNING);
+            failures +=
+                    report.findings(Severity.ERROR).size()
+                            + report.findings(Severity.WARNING).size();
             errors += report.unchecked().size();
         }
         attribute("tests", tests);

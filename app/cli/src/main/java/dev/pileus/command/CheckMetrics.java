@@ -54,7 +54,9 @@ final class CheckMetrics {
                     "Number of findings that are not muted.",
                     Stream.of(Severity.values())
                             .map(one ->
-                                    new Sample(label("severity", one.word()), report.count(one))));
+                                    new Sample(
+                                            label("severity", one.word()),
+                                            report.findings(one).size())));
             gauge("muted_findings", "Number of muted findings.", report.muted().size());
         }
         gauge(

@@ -50,7 +50,8 @@ final class CheckText {
             return lines;
         }
         lines.add(messages.text(report.headline()) + " " + messages.text(report.tally()));
-        for (var finding : report.findings()) {
+        var causes = report.causes();
+        for (var finding : causes.independent()) {
             lines.add("");
             lines.add(
                     "%s %s: %s\n%s\n→ %s"
@@ -58,7 +59,7 @@ final class CheckText {
                                     messages.text(finding.severity().title()),
                                     finding.code(),
                                     messages.text(finding.headline()),
-                                    messages.text(finding.evidence()),
+                                    messages.text(causes.evidence(finding)),
                                     messages.text(finding.remedy().advice())));
         }
         var rest =

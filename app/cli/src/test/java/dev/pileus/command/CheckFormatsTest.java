@@ -50,7 +50,8 @@ class CheckFormatsTest {
                                         0,
                                         name,
                                         name,
-                                        remedy))
+                                        remedy,
+                                        List.of()))
                         .toList();
         var exempt =
                 List.of(

@@ -68,6 +68,7 @@ class StoredNamesTest {
             run-progress RunProgress$Stage
             staged-export StagedExports$Note
             takeover-stage Takeover$Stage
+            unasked-stops UnaskedStopFile$Content
             unread-part UnreadPart$Part
             volume-kind VolumeName$Kind
             work-record WorkRecord

@@ -12,6 +12,8 @@ import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.mutes.MuteBook;
+import dev.pileus.model.health.stops.UnaskedStopFile;
+import dev.pileus.model.health.stops.UnaskedStops;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostInquiry;
@@ -57,7 +59,10 @@ public record ClusterCheck(
                         time);
         if (read.isRead()) {
             var journal = new BackupJournals(directory).of(connection, read);
-            read = read.withObservation(ScheduleStates.ask(journal));
+            var stops = UnaskedStopFile.of(directory, connection).read();
+            read =
+                    read.withObservation(ScheduleStates.ask(journal))
+                            .withObservation(new UnaskedStops(stops, false));
         }
         var image =
                 HostInquiry.inform(

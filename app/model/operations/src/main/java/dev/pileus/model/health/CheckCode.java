@@ -39,7 +39,9 @@ public enum CheckCode {
     LEFT_PAUSED,
     APART,
     UNFINISHED_MOVE,
-    OPEN_WORK;
+    OPEN_WORK,
+    STOPPED_ITSELF,
+    ROLE_INACTIVE;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {

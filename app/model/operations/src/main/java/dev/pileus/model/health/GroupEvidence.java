@@ -6,12 +6,16 @@ import dev.pileus.model.text.Phrase;
 public final class GroupEvidence {
     private GroupEvidence() {}
 
-    /// Returns a group's evidence. If the group shows a count, adds why that may be too low.
+    /// Returns a group's evidence, with the effects of a single finding. If the group shows a
+    /// count, adds why that may be too low.
     public static Phrase of(FindingGroup group, HealthReport report) {
         return report.unchecked().stream()
                 .filter(gap -> !group.isSingle() && gap.code().equals(group.first().code()))
                 .findFirst()
                 .map(gap -> Phrase.of("health.group.incomplete", group.evidence(), gap.reason()))
-                .orElseGet(group::evidence);
+                .orElseGet(() ->
+                        group.isSingle()
+                                ? report.causes().evidence(group.first())
+                                : group.evidence());
     }
 }

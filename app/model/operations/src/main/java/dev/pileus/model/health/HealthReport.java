@@ -71,10 +71,10 @@ public record HealthReport(
     }
 
     public Verdict verdict() {
-        if (count(Severity.ERROR) > 0) {
+        if (!findings(Severity.ERROR).isEmpty()) {
             return Verdict.ERRORS;
         }
-        if (count(Severity.WARNING) > 0) {
+        if (!findings(Severity.WARNING).isEmpty()) {
             return Verdict.WARNINGS;
         }
         return unchecked.isEmpty() ? Verdict.FINE : Verdict.UNCHECKED;
@@ -85,13 +85,22 @@ public record HealthReport(
         return findings.stream().filter(one -> one.severity() == severity).toList();
     }
 
+    /// Counts the findings of one severity, each cause together with its effects.
     public int count(Severity severity) {
-        return findings(severity).size();
+        return (int)
+                causes().independent().stream()
+                        .filter(finding -> finding.severity() == severity)
+                        .count();
     }
 
-    /// Returns the findings for display, with many of a kind folded into one entry.
+    public Causes causes() {
+        return new Causes(findings);
+    }
+
+    /// Returns the findings for display: without effects, and with many of a kind folded into one
+    /// entry.
     public List<FindingGroup> groups() {
-        return FindingGroup.of(findings);
+        return FindingGroup.of(causes().independent());
     }
 
     /// Returns whether a check had all the data that it needs, so that it is not listed as

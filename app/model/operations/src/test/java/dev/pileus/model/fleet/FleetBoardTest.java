@@ -222,7 +222,8 @@ class FleetBoardTest {
                 0,
                 text,
                 text,
-                new Remedy(text, text, new Remedy.Step.Open(Remedy.Page.MAP)));
+                new Remedy(text, text, new Remedy.Step.Open(Remedy.Page.MAP)),
+                List.of());
     }
 
     private static FleetEntry.Usable entry(String name) {

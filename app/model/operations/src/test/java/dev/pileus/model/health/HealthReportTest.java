@@ -26,7 +26,7 @@ class HealthReportTest {
         var report = cluster.with(scene -> scene.running("m1", "web")).report();
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
-        assertThat(said(report.tally())).isEqualTo("26 checks passed · 9 do not apply");
+        assertThat(said(report.tally())).isEqualTo("27 checks passed · 10 do not apply");
     }
 
     @Test
@@ -57,9 +57,11 @@ class HealthReportTest {
                         HealthChecks.evaluate(
                                 ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
             assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-            assertThat(report.unchecked()).hasSize(35);
+            assertThat(report.unchecked()).hasSize(CheckCode.values().length);
             assertThat(said(report.headline()))
-                    .isEqualTo("Health is not fully known: 35 checks could not run.");
+                    .isEqualTo(
+                            "Health is not fully known: %d checks could not run.",
+                            CheckCode.values().length);
         }
     }
 
@@ -74,7 +76,8 @@ class HealthReportTest {
                         CheckCode.NO_SPARE_VOTE,
                         CheckCode.LEFT_EVACUATED,
                         CheckCode.QEMU_SKEW,
-                        CheckCode.POOL_FULL);
+                        CheckCode.POOL_FULL,
+                        CheckCode.ROLE_INACTIVE);
     }
 
     @Test
@@ -87,12 +90,9 @@ class HealthReportTest {
 
         var report = cluster.report();
 
-        assertThat(said(report.headline())).isEqualTo("2 errors, 1,000 warnings.");
+        assertThat(said(report.headline())).isEqualTo("1 error, 1,000 warnings.");
         assertThat(report.groups().stream().map(group -> said(group.headline())))
-                .containsExactly(
-                        "The database survives no further failure",
-                        "m2 is offline",
-                        "Privileged containers: 1,000");
+                .containsExactly("m2 is offline", "Privileged containers: 1,000");
         assertThat(said(report.groups().getLast().evidence()))
                 .startsWith("c0, c1, c2, c3, c4, ")
                 .contains("995");

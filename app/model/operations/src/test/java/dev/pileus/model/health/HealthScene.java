@@ -217,6 +217,7 @@ public final class HealthScene {
                 .forEach(one -> {
                     Stream.of(one.message(), one.remedy().advice(), one.remedy().label())
                             .forEach(HealthScene::said);
+                    one.places().forEach(place -> said(place.brief()));
                     words.add(one.severity().word() + " " + one.subject());
                 });
         report.unchecked().stream()

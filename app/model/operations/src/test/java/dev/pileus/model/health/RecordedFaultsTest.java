@@ -23,6 +23,7 @@ class RecordedFaultsTest {
     }
 
     /// The exceptions read services of the hosts, the console's files or its own keys, not Incus.
+    /// The last has an integration test of its own.
     @Test
     void everyCheckOfIncusHasARecordedFault() {
         var provoked =
@@ -43,7 +44,9 @@ class RecordedFaultsTest {
                         CheckCode.LEFT_PAUSED,
                         CheckCode.APART,
                         CheckCode.UNFINISHED_MOVE,
-                        CheckCode.OPEN_WORK);
+                        CheckCode.OPEN_WORK,
+                        CheckCode.STOPPED_ITSELF,
+                        CheckCode.ROLE_INACTIVE);
     }
 
     @Test

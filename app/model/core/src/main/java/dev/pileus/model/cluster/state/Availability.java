@@ -1,7 +1,9 @@
 package dev.pileus.model.cluster.state;
 
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,15 @@ public record Availability(Map<Item, State> states) {
 
         public State ofPool(String member, String pool) {
             return state(new Item(member, Kind.POOL, "", pool), withPoolWarning);
+        }
+
+        /// Returns a pool's usage on a member; empty if it reports none. Where the pool is
+        /// unavailable, a member reports the disk that holds its mount point instead.
+        public Optional<Usage> usage(MemberImage member, String pool) {
+            return member.load()
+                    .map(load -> load.pools().get(pool))
+                    .filter(usage -> usage.total() > 0)
+                    .filter(_ -> ofPool(member.name(), pool) != State.UNAVAILABLE);
         }
 
         /// Returns the pool of the root disk among the devices, if the member cannot use it.

@@ -33,18 +33,24 @@ final class ApartCheck implements HealthCheck {
                 rule.byServer()
                         ? Phrase.of("apart.health.group")
                         : ApartBreaks.serverIgnoresKey(run.image());
-        run.found(
-                found.avoidable() ? Severity.WARNING : Severity.NOTE,
-                Finding.subject(rule.project(), name) + "@" + place,
-                found.instances().size(),
-                ApartBreaks.describe("apart.health", found),
-                new Phrase.Joined(
-                        " ", List.of(ApartBreaks.describe("apart.health.evidence", found), cause)),
-                found.avoidable()
-                        ? new Remedy(
-                                Phrase.of("apart.health.advice"),
-                                Phrase.of("apart.health.balance"),
-                                new Remedy.Step.Balance())
-                        : Remedy.open(Phrase.of("apart.health.full"), Remedy.Page.MEMBERS));
+        var finding =
+                run.found(
+                        found.avoidable() ? Severity.WARNING : Severity.NOTE,
+                        Finding.subject(rule.project(), name) + "@" + place,
+                        found.instances().size(),
+                        ApartBreaks.describe("apart.health", found),
+                        new Phrase.Joined(
+                                " ",
+                                List.of(
+                                        ApartBreaks.describe("apart.health.evidence", found),
+                                        cause)),
+                        found.avoidable()
+                                ? new Remedy(
+                                        Phrase.of("apart.health.advice"),
+                                        Phrase.of("apart.health.balance"),
+                                        new Remedy.Step.Balance())
+                                : Remedy.open(Phrase.of("apart.health.full"), Remedy.Page.MEMBERS));
+        found.instances()
+                .forEach(instance -> finding.onInstance(instance, Phrase.of("health.apart.brief")));
     }
 }

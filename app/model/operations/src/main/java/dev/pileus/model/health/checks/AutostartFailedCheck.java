@@ -113,13 +113,14 @@ final class AutostartFailedCheck implements HealthCheck {
 
     private static void report(CheckRun run, InstanceKey key, Phrase evidence) {
         run.found(
-                Severity.WARNING,
-                Finding.subject(key.project(), key.name()),
-                Phrase.of("health.autostart", key.title()),
-                evidence,
-                Remedy.propose(
-                        Phrase.of("health.autostart.advice"),
-                        Phrase.of("health.autostart.start", key.name()),
-                        InstanceRequest.ChangePower.start(List.of(key))));
+                        Severity.WARNING,
+                        Finding.subject(key.project(), key.name()),
+                        Phrase.of("health.autostart", key.title()),
+                        evidence,
+                        Remedy.propose(
+                                Phrase.of("health.autostart.advice"),
+                                Phrase.of("health.autostart.start", key.name()),
+                                InstanceRequest.ChangePower.start(List.of(key))))
+                .onInstance(key, Phrase.of("health.autostart.brief"));
     }
 }

@@ -11,8 +11,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Warns of an old, failed or incomplete backup, and of a schedule that does not run, once backups
-/// are set up on this computer. Notes what was last read while running.
+/// Warns of an old, failed or incomplete backup, and of a schedule that does not run. Notes a
+/// cluster without a schedule on this computer, and what was last read while running.
 final class BackupsCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -41,11 +41,34 @@ final class BackupsCheck implements HealthCheck {
             checkSchedule(findings, status);
         }
         known.ifPresent(status -> checkConsistency(run, status));
-        if (schedules.isEmpty()) {
-            run.doesNotApply(
-                    Phrase.of(
-                            known.isPresent() ? "backupjob.notSetUp" : "backupjob.health.unread"));
+        if (known.isEmpty()) {
+            run.doesNotApply(Phrase.of("backupjob.health.unread"));
+        } else if (schedules.isEmpty()
+                && known.get().fault().isEmpty()
+                && !known.get().replaced()) {
+            checkUnscheduled(run, known.get());
         }
+    }
+
+    /// Notes that nothing backs the instances up. That is no warning, since another computer or
+    /// program may do it.
+    private static void checkUnscheduled(CheckRun run, BackupStatus status) {
+        if (run.image().instances().isEmpty()) {
+            run.doesNotApply(Phrase.of("health.exempt.noInstances"));
+            return;
+        }
+        report(
+                run,
+                Severity.NOTE,
+                "unscheduled",
+                status.lastBackup()
+                        .map(last ->
+                                Phrase.of(
+                                        "health.unscheduled",
+                                        BackupStatus.age(last.startedAt(), run.now())))
+                        .orElse(Phrase.of("health.unsaved")),
+                Phrase.of("health.unsaved.evidence"),
+                "health.unsaved.advice");
     }
 
     /// Reports the findings of one schedule, with its name if there are several.

@@ -74,12 +74,16 @@ final class CephHealthCheck implements HealthCheck {
                     Remedy.open(Phrase.of("health.ceph.unknown.advice"), Remedy.Page.MEMBERS));
         } else if (member.isPresent() && daemons.noout() && daemons.osds() > 0) {
             run.found(
-                    member.get().condition().inMaintenance() ? Severity.NOTE : Severity.WARNING,
-                    "noout@" + name,
-                    Phrase.of("health.ceph.noout", name),
-                    Phrase.of("health.ceph.noout.evidence"),
-                    Remedy.show(
-                            Phrase.of("health.ceph.noout.advice", name), new Entity.Member(name)));
+                            member.get().condition().inMaintenance()
+                                    ? Severity.NOTE
+                                    : Severity.WARNING,
+                            "noout@" + name,
+                            Phrase.of("health.ceph.noout", name),
+                            Phrase.of("health.ceph.noout.evidence"),
+                            Remedy.show(
+                                    Phrase.of("health.ceph.noout.advice", name),
+                                    new Entity.Member(name)))
+                    .onMember(name);
         }
     }
 

@@ -103,17 +103,21 @@ final class CertExpiryCheck implements HealthCheck {
                 Stream.of(7, 1, 0)
                         .filter(days -> left.compareTo(Duration.ofDays(days)) < 0)
                         .count();
-        run.found(
-                isNear(certificate.getNotBefore().toInstant(), end, run.now())
-                        ? near
-                        : Severity.NOTE,
-                subject,
-                passed,
-                left.isNegative()
-                        ? Phrase.of("health.expiry.over", name)
-                        : Phrase.of("health.expiry", name, left),
-                Phrase.of("health.expiry.evidence", new Phrase.FullMoment(end)),
-                remedy);
+        var finding =
+                run.found(
+                        isNear(certificate.getNotBefore().toInstant(), end, run.now())
+                                ? near
+                                : Severity.NOTE,
+                        subject,
+                        passed,
+                        left.isNegative()
+                                ? Phrase.of("health.expiry.over", name)
+                                : Phrase.of("health.expiry", name, left),
+                        Phrase.of("health.expiry.evidence", new Phrase.FullMoment(end)),
+                        remedy);
+        if (remedy.step() instanceof Remedy.Step.RenewCertificate(var member)) {
+            finding.onMember(member.name());
+        }
     }
 
     static boolean isNear(Instant start, Instant end, Instant now) {

@@ -19,15 +19,19 @@ final class CertMissingCheck implements HealthCheck {
         for (var member : match.without()) {
             boolean renamed = match.mayBeRenamed() && member.answers();
             run.found(
-                    renamed ? Severity.WARNING : Severity.ERROR,
-                    member.name(),
-                    Phrase.of("health.missing", member.name()),
-                    renamed
-                            ? Phrase.of("health.missing.renamed", leftover)
-                            : Phrase.of("health.missing.evidence"),
-                    Remedy.open(
-                            Phrase.of(renamed ? "health.missing.rename" : "health.missing.advice"),
-                            Remedy.Page.CERTIFICATES));
+                            renamed ? Severity.WARNING : Severity.ERROR,
+                            member.name(),
+                            Phrase.of("health.missing", member.name()),
+                            renamed
+                                    ? Phrase.of("health.missing.renamed", leftover)
+                                    : Phrase.of("health.missing.evidence"),
+                            Remedy.open(
+                                    Phrase.of(
+                                            renamed
+                                                    ? "health.missing.rename"
+                                                    : "health.missing.advice"),
+                                    Remedy.Page.CERTIFICATES))
+                    .onMember(member.name());
         }
     }
 }

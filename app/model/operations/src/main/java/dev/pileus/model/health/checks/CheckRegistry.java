@@ -44,6 +44,8 @@ final class CheckRegistry {
             case UNFINISHED_MOVE -> new UnfinishedMoveCheck();
             case OPEN_WORK -> new OpenWorkCheck();
             case APART -> new ApartCheck();
+            case STOPPED_ITSELF -> new StoppedItselfCheck();
+            case ROLE_INACTIVE -> new RoleInactiveCheck();
         };
     }
 }

@@ -44,7 +44,7 @@ final class CheckRun {
     private final ClusterImage image;
     private final HealthSurvey survey;
     private final Instant now;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<FindingDraft> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
 
     /// The members that could not be checked, by the message key of the reason.
@@ -216,35 +216,45 @@ final class CheckRun {
         return false;
     }
 
-    void found(Severity severity, String subject, Phrase headline, Phrase evidence, Remedy remedy) {
-        found(severity, subject, 0, headline, evidence, remedy);
+    FindingDraft found(
+            Severity severity, String subject, Phrase headline, Phrase evidence, Remedy remedy) {
+        return found(severity, subject, 0, headline, evidence, remedy);
     }
 
-    void found(
+    /// Records a finding, to which the caller adds the places that it concerns.
+    FindingDraft found(
             Severity severity,
             String subject,
             long magnitude,
             Phrase headline,
             Phrase evidence,
             Remedy remedy) {
-        findings.add(new Finding(code, severity, subject, magnitude, headline, evidence, remedy));
+        var draft =
+                new FindingDraft(
+                        new Finding(
+                                code, severity, subject, magnitude, headline, evidence, remedy,
+                                List.of()));
+        findings.add(draft);
+        return draft;
     }
 
-    /// Records a finding whose link selects the instance.
+    /// Records a finding about an instance, whose link selects it.
     ///
     /// @param headline the key of a text whose argument is the instance's name
     void found(
             Severity severity, Instance instance, String headline, Phrase evidence, Phrase advice) {
+        var key = InstanceKey.of(instance);
         found(
-                severity,
-                Finding.subject(instance.project(), instance.name()),
-                Phrase.of(headline, InstanceKey.of(instance).title()),
-                evidence,
-                Remedy.show(advice, instance));
+                        severity,
+                        Finding.subject(instance.project(), instance.name()),
+                        Phrase.of(headline, key.title()),
+                        evidence,
+                        Remedy.show(advice, instance))
+                .onInstance(key, Phrase.of("health.brief." + code));
     }
 
     List<Finding> findings() {
-        return findings;
+        return findings.stream().map(FindingDraft::finding).toList();
     }
 
     Optional<Phrase> gap() {

@@ -59,11 +59,12 @@ final class ClockSkewCheck implements HealthCheck {
     /// @param magnitude grows when the offset doubles; 0 if it was not measured
     private static void report(CheckRun run, String member, long magnitude, Phrase evidence) {
         run.found(
-                Severity.WARNING,
-                member,
-                magnitude,
-                Phrase.of("health.clock", member),
-                evidence,
-                Remedy.show(Phrase.of("health.clock.advice"), new Entity.Member(member)));
+                        Severity.WARNING,
+                        member,
+                        magnitude,
+                        Phrase.of("health.clock", member),
+                        evidence,
+                        Remedy.show(Phrase.of("health.clock.advice"), new Entity.Member(member)))
+                .onMember(member);
     }
 }

@@ -1,19 +1,25 @@
 package dev.pileus.model.health.checks;
 
+import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.Availability;
+import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.networks.BridgeFault;
+import dev.pileus.model.networks.acl.AttachedNic;
 import dev.pileus.model.text.Phrase;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -72,25 +78,45 @@ final class HalfCreatedCheck implements HealthCheck {
                 run.image().members().isEmpty()
                         ? run.image().server().environment().serverName()
                         : first.location();
-        var names =
+        var faulty =
                 Availability.causes(run.image(), first)
-                        .map(item -> Finding.subject(item.project(), item.name()))
-                        .sorted()
+                        .sorted(
+                                Comparator.comparing(
+                                        item -> Finding.subject(item.project(), item.name())))
+                        .map(HalfCreatedCheck::entity)
                         .toList();
-        run.found(
-                Severity.ERROR,
-                kind + "@" + member,
-                warnings.size(),
-                names.isEmpty()
-                        ? Phrase.of("health.unavailable.unnamed." + kind)
-                        : Phrase.of("health.unavailable." + kind, CheckRun.names(names)),
-                Phrase.of("health.half.on", member, first.lastMessage()),
-                Remedy.open(
-                        Phrase.of(
-                                names.isEmpty()
-                                        ? "health.unavailable.unnamed.advice"
-                                        : "health.unavailable.advice"),
-                        Remedy.Page.WARNINGS));
+        var names =
+                faulty.stream()
+                        .map(entity -> Finding.subject(entity.project(), entity.name()))
+                        .toList();
+        var blocked = BlockedInstances.on(run.image(), Set.of(first.location()), faulty);
+        var finding =
+                run.found(
+                        Severity.ERROR,
+                        kind + "@" + member,
+                        warnings.size(),
+                        names.isEmpty()
+                                ? Phrase.of("health.unavailable.unnamed." + kind)
+                                : Phrase.of(
+                                        "health.unavailable." + kind,
+                                        CheckRun.names(names),
+                                        names.size()),
+                        blocked.describe(Phrase.of("health.half.on", member, first.lastMessage())),
+                        Remedy.open(
+                                Phrase.of(
+                                        names.isEmpty()
+                                                ? "health.unavailable.unnamed.advice"
+                                                : "health.unavailable.advice"),
+                                Remedy.Page.WARNINGS));
+        finding.onMember(run.image().members().isEmpty() ? "" : member);
+        faulty.forEach(entity -> finding.on(entity, Phrase.of("health.unavailable.brief", member)));
+        blocked.addTo(finding);
+    }
+
+    private static Entity entity(Availability.Item item) {
+        return item.kind() == Availability.Kind.POOL
+                ? new Entity.StoragePool(item.name())
+                : new Entity.Network(item.project(), item.name());
     }
 
     /// Reports a pool or network that is not `Created` or has "unavailable" warnings. Its status
@@ -105,48 +131,76 @@ final class HalfCreatedCheck implements HealthCheck {
         }
         var kind = entity instanceof Entity.StoragePool ? "pool" : "network";
         boolean unfinished = status.equals("Pending") || status.equals("Errored");
-        run.found(
-                Severity.ERROR,
-                kind + ":" + Finding.subject(entity.project(), entity.name()),
-                own.size() + (status.equals("Errored") ? 1L : 0L),
-                Phrase.of(
-                        (unfinished ? "health.half." : "health.unavailable.") + kind,
-                        entity.name()),
+        var members = own.stream().map(Warning::location).toList();
+        var blocked = BlockedInstances.on(run.image(), Set.copyOf(members), List.of(entity));
+        var finding =
+                run.found(
+                        Severity.ERROR,
+                        kind + ":" + Finding.subject(entity.project(), entity.name()),
+                        own.size() + (status.equals("Errored") ? 1L : 0L),
+                        Phrase.of(
+                                (unfinished ? "health.half." : "health.unavailable.") + kind,
+                                entity.name(),
+                                1),
+                        own.isEmpty()
+                                ? Phrase.of("health.half.evidence", status)
+                                : blocked.describe(
+                                        Phrase.of(
+                                                "health.half.on",
+                                                CheckRun.names(members),
+                                                own.getFirst().lastMessage())),
+                        Remedy.show(
+                                Phrase.of(
+                                        unfinished
+                                                ? "health.half.advice"
+                                                : "health.unavailable.advice"),
+                                entity));
+        finding.on(
+                entity,
                 own.isEmpty()
-                        ? Phrase.of("health.half.evidence", status)
-                        : Phrase.of(
-                                "health.half.on",
-                                CheckRun.names(own.stream().map(Warning::location).toList()),
-                                own.getFirst().lastMessage()),
-                Remedy.show(
-                        Phrase.of(unfinished ? "health.half.advice" : "health.unavailable.advice"),
-                        entity));
+                        ? States.definition(status)
+                        : Phrase.of("health.unavailable.brief", CheckRun.names(members)));
+        members.forEach(finding::onMember);
+        blocked.addTo(finding);
     }
 
     private static void judgeBridge(CheckRun run, Entity.Network network) {
         run.image()
                 .definitions()
                 .network(network.project(), network.name())
-                .flatMap(listed -> BridgeFault.of(listed, run.image()))
-                .ifPresent(fault -> report(run, network, fault));
+                .ifPresent(listed ->
+                        BridgeFault.of(listed, run.image())
+                                .ifPresent(fault -> report(run, listed, fault)));
     }
 
-    private static void report(CheckRun run, Entity.Network network, BridgeFault fault) {
-        var name = network.name();
-        run.found(
-                Severity.ERROR,
-                "network:" + Finding.subject(network.project(), name),
-                fault.members().size(),
-                Phrase.of(
-                        fault.deleted() ? "health.bridge.missing" : "health.bridge.down",
-                        name,
-                        fault.names()),
-                Phrase.of("health.bridge.evidence"),
-                fault.deleted()
-                        ? Remedy.restartDaemon(
-                                Phrase.of("health.bridge.missing.advice"),
-                                fault.members().getFirst())
-                        : Remedy.show(Phrase.of("health.bridge.down.advice", name), network));
+    private static void report(CheckRun run, Network listed, BridgeFault fault) {
+        var name = listed.name();
+        var network = new Entity.Network(listed.project(), name);
+        var finding =
+                run.found(
+                        Severity.ERROR,
+                        "network:" + Finding.subject(network.project(), name),
+                        fault.members().size(),
+                        Phrase.of(
+                                fault.deleted() ? "health.bridge.missing" : "health.bridge.down",
+                                name,
+                                fault.names()),
+                        Phrase.of("health.bridge.evidence"),
+                        fault.deleted()
+                                ? Remedy.restartDaemon(
+                                        Phrase.of("health.bridge.missing.advice"),
+                                        fault.members().getFirst())
+                                : Remedy.show(
+                                        Phrase.of("health.bridge.down.advice", name), network));
+        finding.on(network, fault.status());
+        fault.members().forEach(finding::onMember);
+        AttachedNic.on(listed, run.image()).stream()
+                .map(AttachedNic::instance)
+                .filter(instance ->
+                        instance.isUp() && fault.members().contains(instance.location()))
+                .forEach(instance ->
+                        finding.onInstance(
+                                InstanceKey.of(instance), Phrase.of("health.bridge.brief")));
     }
 
     private static boolean isAbout(Warning warning, Entity entity) {

@@ -58,9 +58,10 @@ public final class HealthChecks {
         for (var code : CheckCode.values()) {
             var run = new CheckRun(code, image, survey, now);
             CheckRegistry.of(code).run(run);
-            findings.addAll(run.findings());
+            var found = run.findings();
+            findings.addAll(found);
             run.gap().ifPresent(reason -> unchecked.add(new HealthReport.Skipped(code, reason)));
-            if (run.findings().isEmpty() && run.gap().isEmpty()) {
+            if (found.isEmpty() && run.gap().isEmpty()) {
                 run.exemption()
                         .ifPresentOrElse(
                                 reason -> notApplicable.add(new HealthReport.Skipped(code, reason)),

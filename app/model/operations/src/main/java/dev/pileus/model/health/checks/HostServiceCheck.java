@@ -27,14 +27,21 @@ record HostServiceCheck(HostService service) implements HealthCheck {
 
     private void report(CheckRun run, ServiceAnswer answer) {
         for (var fault : answer.faults()) {
-            run.found(
-                    fault.error() ? Severity.ERROR : Severity.WARNING,
-                    fault.key(),
-                    Phrase.of(
-                            fault.error() ? "services.health.fails" : "services.health.warns",
-                            service.title()),
-                    fault.text(),
-                    Remedy.open(Phrase.of("services.health.advice"), Remedy.Page.MEMBERS));
+            var finding =
+                    run.found(
+                            fault.error() ? Severity.ERROR : Severity.WARNING,
+                            fault.key(),
+                            Phrase.of(
+                                    fault.error()
+                                            ? "services.health.fails"
+                                            : "services.health.warns",
+                                    service.title()),
+                            fault.text(),
+                            Remedy.open(Phrase.of("services.health.advice"), Remedy.Page.MEMBERS));
+            // The key of a fault on one host ends in `@MEMBER`.
+            run.image()
+                    .member(fault.key().replaceFirst(".*@", ""))
+                    .ifPresent(member -> finding.onMember(member.name()));
         }
         if (run.image().members().isEmpty()) {
             run.doesNotApply(Phrase.of("health.exempt.standalone"));

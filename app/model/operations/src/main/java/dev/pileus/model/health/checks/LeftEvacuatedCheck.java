@@ -54,15 +54,22 @@ final class LeftEvacuatedCheck implements HealthCheck {
             return;
         }
         run.found(
-                Severity.WARNING,
-                name,
-                Phrase.of("health.evacuated", name),
-                Phrase.of(evacuated ? "health.evacuated.evidence" : "health.evacuated.interrupted"),
-                member.condition() == MemberStatus.RESTORING
-                        ? Remedy.show(Phrase.of("health.evacuated.again"), new Entity.Member(name))
-                        : Remedy.propose(
-                                Phrase.of("health.evacuated.advice"),
-                                Phrase.of("health.evacuated.restore", name),
-                                new MemberRequest.Restore(name, RestoreMode.EVERYTHING, "")));
+                        Severity.WARNING,
+                        name,
+                        Phrase.of("health.evacuated", name),
+                        Phrase.of(
+                                evacuated
+                                        ? "health.evacuated.evidence"
+                                        : "health.evacuated.interrupted"),
+                        member.condition() == MemberStatus.RESTORING
+                                ? Remedy.show(
+                                        Phrase.of("health.evacuated.again"),
+                                        new Entity.Member(name))
+                                : Remedy.propose(
+                                        Phrase.of("health.evacuated.advice"),
+                                        Phrase.of("health.evacuated.restore", name),
+                                        new MemberRequest.Restore(
+                                                name, RestoreMode.EVERYTHING, "")))
+                .onMember(name);
     }
 }

@@ -39,15 +39,20 @@ final class LeftPausedCheck implements HealthCheck {
         }
         boolean left = mark.isAbandoned(run.now());
         run.found(
-                left ? Severity.ERROR : Severity.NOTE,
-                Finding.subject(instance.project(), instance.name()),
-                StopMarks.headline(instance, work, left),
-                Phrase.of("pause.work.evidence", mark.owner(), mark.since()),
-                left
-                        ? remedy(run, instance, work)
-                        : Remedy.show(
-                                Phrase.of("pause.work.busy.advice", StopMarks.advice(work)),
-                                instance));
+                        left ? Severity.ERROR : Severity.NOTE,
+                        Finding.subject(instance.project(), instance.name()),
+                        StopMarks.headline(instance, work, left),
+                        Phrase.of("pause.work.evidence", mark.owner(), mark.since()),
+                        left
+                                ? remedy(run, instance, work)
+                                : Remedy.show(
+                                        Phrase.of("pause.work.busy.advice", StopMarks.advice(work)),
+                                        instance))
+                .onInstance(InstanceKey.of(instance), brief(mark, left));
+    }
+
+    private static Phrase brief(PauseMark mark, boolean left) {
+        return Phrase.of(left ? "health.left.brief" : "health.held.brief", mark.stop() ? 1 : 0);
     }
 
     /// Offers the start only where it can neither disturb a move nor run an instance twice.
@@ -79,13 +84,14 @@ final class LeftPausedCheck implements HealthCheck {
         var headline = left ? "pause.health.left" : "pause.health.busy";
         var advice = left ? "pause.health.left.advice" : "pause.health.busy.advice";
         run.found(
-                left ? Severity.ERROR : Severity.NOTE,
-                Finding.subject(instance.project(), instance.name()),
-                Phrase.of(headline, title, mark.stop() ? 1 : 0),
-                Phrase.of("pause.health.evidence", mark.owner(), mark.since()),
-                Remedy.propose(
-                        Phrase.of(advice, mark.until()),
-                        Phrase.of("pause.health.resume", title),
-                        InstanceRequest.ChangePower.of(power, List.of(instance), false)));
+                        left ? Severity.ERROR : Severity.NOTE,
+                        Finding.subject(instance.project(), instance.name()),
+                        Phrase.of(headline, title, mark.stop() ? 1 : 0),
+                        Phrase.of("pause.health.evidence", mark.owner(), mark.since()),
+                        Remedy.propose(
+                                Phrase.of(advice, mark.until()),
+                                Phrase.of("pause.health.resume", title),
+                                InstanceRequest.ChangePower.of(power, List.of(instance), false)))
+                .onInstance(InstanceKey.of(instance), brief(mark, left));
     }
 }

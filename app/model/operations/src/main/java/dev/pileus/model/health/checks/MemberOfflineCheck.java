@@ -18,24 +18,27 @@ final class MemberOfflineCheck implements HealthCheck {
         if (stalled.isPresent()) {
             var leader = stalled.get().leader();
             run.found(
-                    Severity.ERROR,
-                    Finding.CLUSTER,
-                    Phrase.of("health.heartbeats", leader),
-                    Phrase.of("health.heartbeats.evidence"),
-                    Remedy.restartDaemon(Phrase.of("health.heartbeats.advice", leader), leader));
+                            Severity.ERROR,
+                            Finding.CLUSTER,
+                            Phrase.of("health.heartbeats", leader),
+                            Phrase.of("health.heartbeats.evidence"),
+                            Remedy.restartDaemon(
+                                    Phrase.of("health.heartbeats.advice", leader), leader))
+                    .onMember(leader);
             return;
         }
         for (var member : run.image().members()) {
             if (member.condition() == MemberStatus.OFFLINE
                     && !OwnWorkFindings.outage(run, member)) {
                 run.found(
-                        Severity.ERROR,
-                        member.name(),
-                        Phrase.of("health.offline", member.name()),
-                        member.silentSince()
-                                .map(since -> Phrase.of("health.offline.since", since))
-                                .orElse(Phrase.of("health.offline.never")),
-                        Remedy.diagnose(Phrase.of("health.offline.advice"), member.name()));
+                                Severity.ERROR,
+                                member.name(),
+                                Phrase.of("health.offline", member.name()),
+                                member.silentSince()
+                                        .map(since -> Phrase.of("health.offline.since", since))
+                                        .orElse(Phrase.of("health.offline.never")),
+                                Remedy.diagnose(Phrase.of("health.offline.advice"), member.name()))
+                        .onMember(member.name());
             }
         }
     }

@@ -46,16 +46,17 @@ final class MemberSilentCheck implements HealthCheck {
         var status =
                 Phrase.of("status.member." + member.condition().name().toLowerCase(Locale.ROOT));
         run.found(
-                Severity.ERROR,
-                member.name(),
-                Phrase.of(
-                        member.condition().inMaintenance()
-                                ? "health.silent.maintenance"
-                                : "health.silent",
-                        member.name()),
-                member.reachability().probe() == Reachability.Probe.DIRECT
-                        ? Phrase.of("health.silent.direct")
-                        : Phrase.of("health.silent.evidence", status),
-                Remedy.diagnose(Phrase.of("health.silent.advice"), member.name()));
+                        Severity.ERROR,
+                        member.name(),
+                        Phrase.of(
+                                member.condition().inMaintenance()
+                                        ? "health.silent.maintenance"
+                                        : "health.silent",
+                                member.name()),
+                        member.reachability().probe() == Reachability.Probe.DIRECT
+                                ? Phrase.of("health.silent.direct")
+                                : Phrase.of("health.silent.evidence", status),
+                        Remedy.diagnose(Phrase.of("health.silent.advice"), member.name()))
+                .onMember(member.name());
     }
 }

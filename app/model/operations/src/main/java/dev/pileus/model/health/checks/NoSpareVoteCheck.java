@@ -85,18 +85,22 @@ final class NoSpareVoteCheck implements HealthCheck {
                         && !failing.isEmpty()
                         && failing.stream().allMatch(OwnWork.of(run.image())::expectsOutage);
 
-        run.found(
-                planned ? Severity.WARNING : Severity.ERROR,
-                Finding.CLUSTER,
-                magnitude,
-                headline,
-                failing.isEmpty()
-                        ? Phrase.of("health.vote.leaderless")
-                        : Phrase.of(
-                                "health.vote.evidence",
-                                quorum.online(),
-                                quorum.voters(),
-                                CheckRun.names(failing)),
-                planned ? OwnWorkFindings.waitForRun() : diagnose(advice));
+        var finding =
+                run.found(
+                        planned ? Severity.WARNING : Severity.ERROR,
+                        Finding.CLUSTER,
+                        magnitude,
+                        headline,
+                        failing.isEmpty()
+                                ? Phrase.of("health.vote.leaderless")
+                                : Phrase.of(
+                                        "health.vote.evidence",
+                                        quorum.online(),
+                                        quorum.voters(),
+                                        CheckRun.names(failing)),
+                        planned ? OwnWorkFindings.waitForRun() : diagnose(advice));
+        if (magnitude != LOST) {
+            failing.forEach(finding::onMember);
+        }
     }
 }

@@ -18,17 +18,18 @@ final class OwnWorkFindings {
         var name = member.name();
         if (OwnWork.isLeftOut(member)) {
             run.found(
-                    Severity.ERROR,
-                    name,
-                    Phrase.of("ownwork.leftOut.headline", name),
-                    Phrase.of(
-                            member.isSilent()
-                                    ? "ownwork.leftOut.evidence"
-                                    : "ownwork.leftOut.notSilent"),
-                    Remedy.propose(
-                            Phrase.of("ownwork.leftOut.advice"),
-                            Phrase.of("ownwork.leftOut.remove", name),
-                            new MemberRequest.Remove(name)));
+                            Severity.ERROR,
+                            name,
+                            Phrase.of("ownwork.leftOut.headline", name),
+                            Phrase.of(
+                                    member.isSilent()
+                                            ? "ownwork.leftOut.evidence"
+                                            : "ownwork.leftOut.notSilent"),
+                            Remedy.propose(
+                                    Phrase.of("ownwork.leftOut.advice"),
+                                    Phrase.of("ownwork.leftOut.remove", name),
+                                    new MemberRequest.Remove(name)))
+                    .onMember(name);
             return true;
         }
         return isShutDown(run, name)
@@ -52,15 +53,16 @@ final class OwnWorkFindings {
         var turn = OwnWork.of(run.image()).turnOf(member);
         turn.ifPresent(progress ->
                 run.found(
-                        Severity.WARNING,
-                        member,
-                        Phrase.of("ownwork.health.turn", member),
-                        Phrase.of(
-                                "ownwork.health.evidence",
-                                progress.headline(run.image().takenAt()),
-                                progress.since(),
-                                progress.holder()),
-                        waitForRun()));
+                                Severity.WARNING,
+                                member,
+                                Phrase.of("ownwork.health.turn", member),
+                                Phrase.of(
+                                        "ownwork.health.evidence",
+                                        progress.headline(run.image().takenAt()),
+                                        progress.since(),
+                                        progress.holder()),
+                                waitForRun())
+                        .onMember(member));
         return turn.isPresent();
     }
 

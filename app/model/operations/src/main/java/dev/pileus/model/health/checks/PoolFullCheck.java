@@ -6,6 +6,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.survey.HealthSurvey;
@@ -30,6 +31,7 @@ final class PoolFullCheck implements HealthCheck {
         if (pools.isEmpty() && !all.isEmpty()) {
             run.doesNotApply(Phrase.of("health.exempt.objectPools"));
         }
+        var availability = new Availability.Lookup(run.image());
         for (var pool : pools) {
             if (!pool.status().equals(StoragePool.CREATED)) {
                 continue;
@@ -45,6 +47,9 @@ final class PoolFullCheck implements HealthCheck {
                 continue;
             }
             for (var member : members) {
+                if (availability.ofPool(member, pool.name()) == Availability.State.UNAVAILABLE) {
+                    continue; // reports the disk that holds the pool's mount point
+                }
                 usage(run, member, pool.name())
                         .ifPresentOrElse(
                                 usage -> judge(run, pool, member, usage),
@@ -89,22 +94,36 @@ final class PoolFullCheck implements HealthCheck {
         // The engine reports the metadata blocks of a thin pool as its inodes.
         boolean metadata = stored.driver().equals("lvm") && share(inodes) > share(space);
         run.found(
-                share > ERROR ? Severity.ERROR : Severity.WARNING,
-                member.isEmpty() ? pool : pool + "@" + member,
-                magnitude(share),
-                Phrase.of(member.isEmpty() ? "health.pool" : "health.pool.on", pool, share, member),
-                share(space) >= share(inodes)
-                        ? Phrase.of(
-                                "health.pool.space",
-                                new Phrase.Bytes(space.used()),
-                                new Phrase.Bytes(space.total()))
-                        : Phrase.of(
-                                metadata ? "health.pool.metadata" : "health.pool.inodes",
-                                inodes.used(),
-                                inodes.total()),
-                Remedy.show(
-                        Phrase.of(metadata ? "health.pool.metadata.advice" : "health.pool.advice"),
-                        new Entity.StoragePool(pool)));
+                        share > ERROR ? Severity.ERROR : Severity.WARNING,
+                        member.isEmpty() ? pool : pool + "@" + member,
+                        magnitude(share),
+                        Phrase.of(
+                                member.isEmpty() ? "health.pool" : "health.pool.on",
+                                pool,
+                                share,
+                                member),
+                        share(space) >= share(inodes)
+                                ? Phrase.of(
+                                        "health.pool.space",
+                                        new Phrase.Bytes(space.used()),
+                                        new Phrase.Bytes(space.total()))
+                                : Phrase.of(
+                                        metadata ? "health.pool.metadata" : "health.pool.inodes",
+                                        inodes.used(),
+                                        inodes.total()),
+                        Remedy.show(
+                                Phrase.of(
+                                        metadata
+                                                ? "health.pool.metadata.advice"
+                                                : "health.pool.advice"),
+                                new Entity.StoragePool(pool)))
+                .onMember(member)
+                .on(
+                        new Entity.StoragePool(pool),
+                        Phrase.of(
+                                member.isEmpty() ? "health.pool.brief" : "health.pool.on.brief",
+                                share,
+                                member));
     }
 
     /// Returns the finding's magnitude, whose growth ends a mute: the used percentage, rounded down

@@ -36,17 +36,19 @@ final class StrandedCheck implements HealthCheck {
             // A recorded evacuation moves the instances before the member's status changes.
             if (!away.isEmpty() && OwnWork.of(run.image()).jobOn(member).isEmpty()) {
                 run.found(
-                        Severity.WARNING,
-                        member,
-                        away.size(),
-                        Phrase.of("health.stranded", member, away.size()),
-                        Phrase.of(
-                                "health.stranded.evidence",
-                                CheckRun.names(away.stream().map(InstanceKey::title).toList())),
-                        Remedy.propose(
-                                Phrase.of("health.stranded.advice"),
-                                Phrase.of("health.stranded.move"),
-                                new InstanceRequest.Move(away, member)));
+                                Severity.WARNING,
+                                member,
+                                away.size(),
+                                Phrase.of("health.stranded", member, away.size()),
+                                Phrase.of(
+                                        "health.stranded.evidence",
+                                        CheckRun.names(
+                                                away.stream().map(InstanceKey::title).toList())),
+                                Remedy.propose(
+                                        Phrase.of("health.stranded.advice"),
+                                        Phrase.of("health.stranded.move"),
+                                        new InstanceRequest.Move(away, member)))
+                        .onMember(member);
             }
         }
     }

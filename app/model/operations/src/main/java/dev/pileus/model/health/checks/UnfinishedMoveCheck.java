@@ -28,20 +28,23 @@ final class UnfinishedMoveCheck implements HealthCheck {
                             ? "move.health.complete"
                             : "move.health.back";
             run.found(
-                    abandoned ? left : Severity.NOTE,
-                    Finding.subject(key.project(), key.name()),
-                    Phrase.of(
-                            abandoned ? "move.health.left" : "move.health.busy",
-                            key.title(),
-                            mark.from(),
-                            mark.to()),
-                    Phrase.of("move.health.evidence", mark.owner(), mark.since()),
-                    Remedy.propose(
+                            abandoned ? left : Severity.NOTE,
+                            Finding.subject(key.project(), key.name()),
                             Phrase.of(
-                                    abandoned ? advice : "move.health.busy.advice",
-                                    mark.arguments()),
-                            Phrase.of("move.finish.run"),
-                            new FinishMoveRequest(key)));
+                                    abandoned ? "move.health.left" : "move.health.busy",
+                                    key.title(),
+                                    mark.from(),
+                                    mark.to()),
+                            Phrase.of("move.health.evidence", mark.owner(), mark.since()),
+                            Remedy.propose(
+                                    Phrase.of(
+                                            abandoned ? advice : "move.health.busy.advice",
+                                            mark.arguments()),
+                                    Phrase.of("move.finish.run"),
+                                    new FinishMoveRequest(key)))
+                    .onInstance(
+                            key,
+                            Phrase.of(abandoned ? "health.move.brief" : "health.moving.brief"));
         }
     }
 }

@@ -18,11 +18,12 @@ final class VersionSkewCheck implements HealthCheck {
         for (var member : run.image().members()) {
             if (member.condition() == MemberStatus.BLOCKED) {
                 run.found(
-                        Severity.ERROR,
-                        member.name(),
-                        Phrase.of("health.version.blocked", member.name()),
-                        Phrase.of("health.serverSays", member.member().message()),
-                        remedy);
+                                Severity.ERROR,
+                                member.name(),
+                                Phrase.of("health.version.blocked", member.name()),
+                                Phrase.of("health.serverSays", member.member().message()),
+                                remedy)
+                        .onMember(member.name());
             }
         }
         var versions = CheckRun.byValue(run.ofMembers(MemberFacts::version));

@@ -85,7 +85,9 @@ public record RunSurvey(
 
     private static Map<String, Phrase> errors(HealthReport report) {
         var errors = new TreeMap<String, Phrase>();
-        report.findings(Severity.ERROR)
+        // Only an open window sees an instance stop by itself, so a run cannot compare those.
+        report.findings(Severity.ERROR).stream()
+                .filter(finding -> finding.code() != CheckCode.STOPPED_ITSELF)
                 .forEach(one -> errors.put(key(one.code(), one.subject()), one.headline()));
         return errors;
     }

@@ -29,7 +29,8 @@ class AddedCheckTest {
                             0,
                             TEXT,
                             TEXT,
-                            Remedy.open(TEXT, Remedy.Page.MAP)));
+                            Remedy.open(TEXT, Remedy.Page.MAP),
+                            List.of()));
 
     private static HealthReport report(
             List<Finding> findings, List<HealthReport.Skipped> unchecked, CheckCode... passed) {

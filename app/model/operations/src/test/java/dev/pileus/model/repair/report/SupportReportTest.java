@@ -165,7 +165,8 @@ class SupportReportTest {
                         1,
                         headline,
                         Phrase.verbatim(evidence),
-                        new Remedy(headline, headline, new Remedy.Step.Open(Remedy.Page.MAP)));
+                        new Remedy(headline, headline, new Remedy.Step.Open(Remedy.Page.MAP)),
+                        List.of());
         return new HealthReport(
                 NOW,
                 List.of(finding),
