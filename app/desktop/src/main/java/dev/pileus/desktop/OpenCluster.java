@@ -20,6 +20,7 @@ import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.definitions.images.ImageCatalogs;
 import dev.pileus.desktop.definitions.warnings.WarningActions;
+import dev.pileus.desktop.health.FindingsInPlace;
 import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.history.HistoryView;
@@ -70,6 +71,8 @@ import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.cluster.operations.OperationBoard;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.stops.UnaskedStopFile;
+import dev.pileus.model.health.stops.UnaskedStopWatch;
 import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.History;
 import dev.pileus.model.history.HistoryFolder;
@@ -126,6 +129,13 @@ final class OpenCluster implements AutoCloseable {
         var folder = new HistoryFolder(services.book().directory());
         recording = new ClusterRecording(folder, connection, live, services.time());
         folder.recordWork(connection, live::image, services.time());
+        var stops =
+                new UnaskedStopWatch(
+                        live,
+                        connection.api(),
+                        () -> UnaskedStopFile.of(services.book().directory(), connection),
+                        services.time());
+        lifetime.atEnd(stops::close);
         recorded = new ClusterHistory(shell, tasks, lifetime);
         var api = connection.api();
         var clock = services.time().withZone(ZoneId.systemDefault());
@@ -203,6 +213,7 @@ final class OpenCluster implements AutoCloseable {
                         live::refresh,
                         new RecentChanges(recorded));
         health.offer(live::observe);
+        new FindingsInPlace(context, health).offer(inspector, live::observe);
         ReportDialog.offer(context, health::report);
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
@@ -193,7 +194,14 @@ class HostWorkIT {
                 .atMost(PATIENCE)
                 .until(() -> {
                     assertThat(survivors)
-                            .noneMatch(name -> window.shows("#card-" + name + " .card-replace"));
+                            .noneMatch(name ->
+                                    FxThread.ask(() ->
+                                            window.console()
+                                                    .shell()
+                                                    .actions()
+                                                    .isEnabled(
+                                                            ClusterStatus.REPLACE_MEMBER,
+                                                            new Entity.Member(name))));
                     return window.notices().stream()
                             .anyMatch(text ->
                                     text.contains("works again")

@@ -121,9 +121,6 @@ class MembershipWizardsIT {
     private void failsToReplace(LiveConsole window, RealCluster cluster) throws IOException {
         var folder = Files.createDirectory(cluster.root().resolve("read-only")).toString();
         cluster.inside("m3", "mount", "-t", "tmpfs", "-o", "ro", "none", folder).output();
-        window.click("#card-m3 .card-replace");
-        window.awaitSaid("Replace m3");
-        window.click("#wizard-cancel");
         window.clickCard("m3");
         window.awaitClickable("#do-member-replace");
         window.photographInAllLooks("membership-card");

@@ -120,7 +120,7 @@ final class CapacityTable {
         label.setAccessibleHelp(detail);
         label.setTooltip(new Tooltip(detail));
         return explained && outcome.tone() == Tone.NEUTRAL
-                ? new VBox(label, Widgets.uncut(detail, "health-code"))
+                ? new VBox(label, Widgets.uncut(detail, "health-minor"))
                 : label;
     }
 
@@ -137,7 +137,7 @@ final class CapacityTable {
         bar.setTooltip(new Tooltip(text));
         HBox.setHgrow(bar, Priority.ALWAYS);
         var percent =
-                Widgets.uncut(messages.quantities().share(share.getAsDouble()), "health-code");
+                Widgets.uncut(messages.quantities().share(share.getAsDouble()), "health-minor");
         percent.setMinWidth(48);
         return Widgets.row(8, bar, percent);
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
@@ -168,20 +169,23 @@ final class FindingList {
         if (!texts.get(2).isEmpty()) {
             lines.add(Widgets.uncut(texts.get(2), "health-advice"));
         }
-        var code =
-                new HBox(
-                        6,
-                        Widgets.uncut(kind.code() + "  ·", "health-code"),
-                        muteLink(kind, group, texts.get(0)));
-        code.setAlignment(Pos.BASELINE_RIGHT);
+        var links =
+                new ArrayList<>(
+                        group.isSingle()
+                                ? view.links(group.first(), messages)
+                                : List.of(foldLink(kind)));
+        links.add(muteLink(kind, group, texts.get(0)));
+        for (var link : links) {
+            link.setMaxWidth(LINK_WIDTH);
+            link.setAlignment(Pos.CENTER_RIGHT);
+        }
         var row =
                 HealthRows.row(
                         kind.muted() ? Tone.NEUTRAL : kind.severity().tone(),
                         kind.muted() ? MaterialDesignB.BELL_OFF_OUTLINE : icon(kind.severity()),
                         messages.text(kind.severity().title()),
                         lines,
-                        group.isSingle() ? remedyLink(group.first()) : foldLink(kind),
-                        code);
+                        links.toArray(Node[]::new));
         row.getStyleClass().add("finding-" + kind.code());
         return row;
     }
@@ -192,17 +196,6 @@ final class FindingList {
             case WARNING -> MaterialDesignA.ALERT_CIRCLE;
             case NOTE -> MaterialDesignI.INFORMATION;
         };
-    }
-
-    private Button remedyLink(Finding finding) {
-        var link =
-                HealthRows.link(
-                        messages.text(finding.remedy().label()),
-                        "health-remedy",
-                        () -> view.remedy(finding));
-        link.setMaxWidth(LINK_WIDTH);
-        link.setAlignment(Pos.CENTER_RIGHT);
-        return link;
     }
 
     private Button foldLink(Kind kind) {
@@ -245,12 +238,20 @@ final class FindingList {
         return link;
     }
 
+    /// Adds a group's effects, which would otherwise take the place of their muted causes.
+    private List<Finding> withEffects(FindingGroup group) {
+        var causes = report.orElseThrow().causes();
+        return group.findings().stream()
+                .flatMap(cause -> Stream.concat(Stream.of(cause), causes.effectsOf(cause).stream()))
+                .toList();
+    }
+
     private ContextMenu durations(FindingGroup group) {
         var menu = new ContextMenu();
         for (var choice : MUTES) {
             var item = new MenuItem(messages.text("health.mute." + choice.getKey()));
             item.setId("mute-" + choice.getKey());
-            item.setOnAction(_ -> view.commands().mute(group.findings(), choice.getValue()));
+            item.setOnAction(_ -> view.commands().mute(withEffects(group), choice.getValue()));
             menu.getItems().add(item);
         }
         return menu;

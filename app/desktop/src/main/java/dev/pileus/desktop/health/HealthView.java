@@ -15,20 +15,24 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.warnings.WarningGroup;
+import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.watch.HealthState;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Button;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -37,6 +41,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 /// Presents the health of the open cluster: as a view, as a badge in the navigation and as a label
 /// in the top bar. FX thread only.
 final class HealthView {
+    private static final Set<CheckCode> EXPLAINED_BY_LOG =
+            Set.of(CheckCode.STOPPED_ITSELF, CheckCode.AUTOSTART_FAILED);
 
     private final Shell shell;
     private final Commands commands;
@@ -138,7 +144,26 @@ final class HealthView {
         shell.tell(Tone.OK, Phrase.of("health.copied", command));
     }
 
-    void remedy(Finding finding) {
+    /// Returns the link to a finding's remedy and, for an instance that has failed, one to its log.
+    List<Button> links(Finding finding, Messages messages) {
+        var remedy =
+                HealthRows.link(
+                        messages.text(finding.remedy().label()),
+                        "health-remedy",
+                        () -> remedy(finding));
+        if (!EXPLAINED_BY_LOG.contains(finding.code()) || finding.places().isEmpty()) {
+            return List.of(remedy);
+        }
+        var instance = finding.places().getFirst().entity();
+        return List.of(
+                remedy,
+                HealthRows.link(
+                        messages.text("instances.do.log"),
+                        "health-log",
+                        () -> shell.actions().run("instance.log", instance)));
+    }
+
+    private void remedy(Finding finding) {
         switch (finding.remedy().step()) {
             case Remedy.Step.DiagnoseMember(var member) ->
                     shell.actions().run(ClusterStatus.DIAGNOSE_MEMBER, member);

@@ -77,6 +77,10 @@ public final class HealthWiring implements HealthView.Commands {
                 : Optional.empty();
     }
 
+    HealthView view() {
+        return view;
+    }
+
     private void show(ClusterImage image) {
         if (started.isPresent()) {
             started.get().watch().show(image);

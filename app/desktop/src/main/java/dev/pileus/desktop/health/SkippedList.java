@@ -80,8 +80,7 @@ final class SkippedList {
                                                         messages.text(
                                                                 "health.none",
                                                                 messages.text(code.title())),
-                                                        "health-advice")),
-                                        Widgets.uncut(code.name(), "health-code")));
+                                                        "health-advice"))));
             }
             addByReason(others, known.notApplicable(), MaterialDesignM.MINUS_CIRCLE_OUTLINE);
         }
@@ -130,7 +129,7 @@ final class SkippedList {
                                         messages.text("health.checks", codes.size()),
                                         "health-name"),
                                 why,
-                                Widgets.uncut(titles, "health-code"))
+                                Widgets.uncut(titles, "health-minor"))
                         : List.of(Widgets.uncut(titles, "health-name"), why));
     }
 }

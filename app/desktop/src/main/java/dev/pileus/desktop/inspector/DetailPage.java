@@ -145,5 +145,9 @@ public final class DetailPage {
             Function<Subject, Content> content) {
         /// The ID of content that goes on top of the overview instead of into a tab of its own.
         public static final String OVERVIEW = "overview";
+
+        /// The ID of the findings, which head the inspector's overview and stand above a page's
+        /// tabs.
+        public static final String FINDINGS = "findings";
     }
 }

@@ -80,10 +80,14 @@ final class EntityPageView {
                                         ? LEADING.indexOf(tab.id())
                                         : LEADING.size()))
                 .forEach(tab -> tabs.putIfAbsent(tab.id(), tab));
+        var header = header(image);
+        Optional.ofNullable(tabs.remove(DetailTab.FINDINGS))
+                .ifPresent(findings ->
+                        header.getChildren()
+                                .add(findings.content().apply(subject).open(messages, lifetime)));
         var root =
                 Widgets.styled(
-                        new VBox(header(image), pane(List.copyOf(tabs.values()), openTab)),
-                        "entity-page");
+                        new VBox(header, pane(List.copyOf(tabs.values()), openTab)), "entity-page");
         root.getStylesheets().add(Widgets.styleSheet("/css/entity-page.css"));
         return root;
     }
@@ -95,7 +99,7 @@ final class EntityPageView {
                 : PlainPages.of(subject, image);
     }
 
-    private Node header(ObservableValue<ClusterImage> image) {
+    private VBox header(ObservableValue<ClusterImage> image) {
         var list = shell.views().shown().get().map(view -> messages.text(view.title())).orElse("");
         var dot = Widgets.dot(Tone.NEUTRAL);
         var status = Widgets.uncut("", "inspector-status");

@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.forecast.status.MobilityTexts;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -77,7 +78,7 @@ final class InstanceController {
         boolean unknown = InstanceReach.isUnknown(instance, image);
         return new PlainPage(
                 Phrase.verbatim(instance.name()),
-                States.tone(instance, unknown),
+                PlacedFindings.in(image).tone(instance, unknown),
                 Phrase.of(
                         "inspector.instance.status",
                         States.name(instance, unknown),

@@ -6,7 +6,6 @@ import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
@@ -21,6 +20,8 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
+import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.members.Replacements;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -113,7 +114,10 @@ final class MemberController {
     void show(MemberImage member, ClusterImage image) {
         var work = OwnWork.of(image);
         var standing = MemberStanding.of(member, work);
-        ToneStyle.paint(dot, standing.tone());
+        var entity = new Entity.Member(member.name());
+        var finding =
+                PlacedFindings.in(image).worst(entity).filter(_ -> standing.tone() == Tone.OK);
+        ToneStyle.paint(dot, finding.map(Placed::tone).orElse(standing.tone()));
         name.setText(member.name());
         status.setText(statusLine(member, standing));
         showSilence(member, work);
@@ -128,7 +132,7 @@ final class MemberController {
                 action.section() == Action.Section.MORE
                         || (Replacements.isOffered(image, member.name())
                                 && action.id().equals("member.edit")));
-        offers.offer(new Entity.Member(member.name()));
+        offers.offer(entity);
         busy = !MemberOperations.unfinished(image, member.name()).isEmpty();
         withdrawOutdatedYes();
         verdicts.take(image);
@@ -199,10 +203,11 @@ final class MemberController {
                 member.load()
                         .flatMap(MemberLoad::uptime)
                         .map(up -> messages.text("inspector.up", messages.moments().duration(up)));
-        boolean silent = !member.answers();
+        // The server calls every member that answers its heartbeats "Fully operational".
+        boolean hasRemark = member.answers() && member.condition() != MemberStatus.ONLINE;
         return Stream.of(
                         messages.text(standing.name()),
-                        silent ? "" : remark(member),
+                        hasRemark ? remark(member) : "",
                         uptime.orElse(""))
                 .filter(part -> !part.isBlank())
                 .collect(Collectors.joining(" · "));
@@ -233,14 +238,7 @@ final class MemberController {
                 Fact.of("inspector.groups", String.join(", ", member.groups())),
                 Fact.of("inspector.architecture", member.architecture()),
                 Fact.of("inspector.scheduler", member.scheduler()),
-                new Fact("inspector.certificate", expiry(cluster)),
                 Fact.of("inspector.description", member.description()));
-    }
-
-    private static Phrase expiry(ClusterImage cluster) {
-        return ClusterCertificate.expiry(cluster)
-                .map(until -> Phrase.of("inspector.expires", new Phrase.Day(until)))
-                .orElse(Phrase.verbatim(""));
     }
 
     private void show(VerdictPane.Verdict verdict) {

@@ -13,6 +13,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -89,11 +90,13 @@ final class PageBook {
             return;
         }
         var shown = page;
-        for (var each : tabs) {
+        var findingsLast =
+                Comparator.comparing((DetailTab tab) -> tab.id().equals(DetailTab.FINDINGS));
+        for (var each : tabs.stream().sorted(findingsLast).toList()) {
             if (!each.offered().test(entity)) {
                 continue;
             }
-            if (each.id().equals(DetailTab.OVERVIEW)) {
+            if (each.id().equals(DetailTab.OVERVIEW) || each.id().equals(DetailTab.FINDINGS)) {
                 var overview = (ScrollPane) pane.getTabs().getFirst().getContent();
                 ((Pane) overview.getContent())
                         .getChildren()

@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
@@ -13,10 +14,13 @@ import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.forecast.status.MemberStanding;
+import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.history.timeline.RecordedInstance;
 import dev.pileus.model.history.timeline.RecordedMember;
 import dev.pileus.model.repair.outage.OutageMap;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.net.URI;
@@ -35,8 +39,8 @@ import java.util.stream.Stream;
 ///
 /// @param status the status string from the server
 /// @param home the failure domain
-/// @param dots the instances, ordered by tone (running first), then by name; computed when read,
-///   since a large map draws few cards
+/// @param dots the instances by name, so that none jumps when its state changes; computed when
+///   read, since a large map draws few cards
 /// @param needed whether the database would lose quorum without this member
 record CardContent(
         String member,
@@ -52,8 +56,7 @@ record CardContent(
         Optional<MemberLoad> load,
         boolean needed) {
     private static final Comparator<InstanceDot> DOT_ORDER =
-            Comparator.comparing(InstanceDot::tone)
-                    .thenComparing(InstanceDot::name)
+            Comparator.comparing(InstanceDot::name, NaturalOrder.IGNORING_CASE)
                     .thenComparing(InstanceDot::project);
 
     /// A member's status and reachability, as shown on its card.
@@ -62,13 +65,15 @@ record CardContent(
     /// @param current whether the status and the roles come from a current, undisputed member list
     /// @param diagnosed whether the name and the message are those of a diagnosis
     /// @param work who works on the member or has evacuated it, since when, and why
+    /// @param finding the evidence of the finding whose colour and headline replace the status
     record Presence(
             Tone tone,
             Phrase name,
             Reachability reachability,
             boolean current,
             boolean diagnosed,
-            Optional<Phrase> work) {
+            Optional<Phrase> work,
+            Optional<Phrase> finding) {
         static Presence of(MemberImage member, MemberStanding standing, boolean current) {
             return new Presence(
                     standing.tone(),
@@ -76,6 +81,7 @@ record CardContent(
                     member.reachability(),
                     current,
                     false,
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -87,7 +93,23 @@ record CardContent(
                     member.reachability(),
                     current,
                     false,
-                    work.attribution(member));
+                    work.attribution(member),
+                    Optional.empty());
+        }
+
+        /// Returns this presence with a finding in place of a status that says nothing is wrong.
+        Presence with(Optional<Placed> worst) {
+            return worst.filter(_ -> tone == Tone.OK)
+                    .map(placed ->
+                            new Presence(
+                                    placed.tone(),
+                                    placed.brief(),
+                                    reachability,
+                                    current,
+                                    false,
+                                    work,
+                                    Optional.of(placed.evidence())))
+                    .orElse(this);
         }
     }
 
@@ -127,6 +149,7 @@ record CardContent(
                         plain.presence.reachability(),
                         false,
                         true,
+                        Optional.empty(),
                         Optional.empty()),
                 plain.badges,
                 plain.home,
@@ -146,8 +169,12 @@ record CardContent(
         return failed.isEmpty()
                 ? this
                 : withDots(
-                        new LazyList<>(
-                                () -> sorted(dots.stream().map(dot -> dot.markedIfIn(failed)))));
+                        new LazyList<>(() ->
+                                sorted(
+                                        dots.stream()
+                                                .map(dot ->
+                                                        dot.markedIf(
+                                                                failed.contains(dot.key()))))));
     }
 
     private CardContent withDots(List<InstanceDot> others) {
@@ -163,10 +190,12 @@ record CardContent(
     private static Stream<InstanceDot> dots(
             MemberImage member, Collection<Instance> instances, ClusterImage image) {
         boolean known = image.isCurrent(UnreadPart.Part.INSTANCES) && member.answers();
+        var findings = PlacedFindings.in(image);
         return instances.stream()
                 .map(instance ->
                         InstanceDot.of(
-                                instance, known && !InstanceReach.isUnreached(instance, image)));
+                                instance, known && !InstanceReach.isUnreached(instance, image)))
+                .map(dot -> dot.markedIf(findings.outageOf(dot.key()).isPresent()));
     }
 
     /// Returns the card content for a member and its instances.
@@ -198,6 +227,7 @@ record CardContent(
                 image.instances().stream().collect(Collectors.groupingBy(Instance::location));
         var quorum = Quorum.of(image);
         var work = OwnWork.of(image);
+        var findings = PlacedFindings.in(image);
         boolean tight = quorum.holds() && quorum.survives() == 0;
         boolean current = Doubt.aboutMemberList(image).isEmpty();
         return image.members().stream()
@@ -213,7 +243,11 @@ record CardContent(
                                                                 member.name(), List.of()),
                                                         image),
                                                 tight,
-                                                Presence.of(member, work, current)),
+                                                Presence.of(member, work, current)
+                                                        .with(
+                                                                findings.worst(
+                                                                        new Entity.Member(
+                                                                                member.name())))),
                                 (first, second) -> first,
                                 LinkedHashMap::new));
     }
@@ -228,6 +262,11 @@ record CardContent(
 
     boolean answers() {
         return presence.reachability().state() == Reachability.State.ANSWERS;
+    }
+
+    /// Returns whether the member answers, but has a finding that is an error.
+    boolean hasError() {
+        return presence.finding().isPresent() && presence.tone() == Tone.DANGER;
     }
 
     boolean isSilent() {

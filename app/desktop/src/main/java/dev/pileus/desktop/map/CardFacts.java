@@ -8,14 +8,15 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.ApartRules;
-import dev.pileus.model.cluster.state.InstanceMemory;
-import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.MemberMemory;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
+import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.repair.outage.OutageMap;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,17 +58,17 @@ final class CardFacts {
 
     /// An instance's row.
     ///
-    /// @param broken whether the instance breaks its rule
-    /// @param note the address, or the state or move that replaces it
-    /// @param memory during an outage, the last known state and backup instead
-    record Row(
-            InstanceDot dot,
-            Role role,
-            boolean ringed,
-            String rule,
-            boolean broken,
-            String note,
-            String memory) {}
+    /// @param note the address, or the outage, state or move that replaces it
+    /// @param tone the note's colour
+    record Row(InstanceDot dot, Role role, boolean ringed, Tag tag, String note, Tone tone) {}
+
+    /// The chip in an instance's row: a risk that Health has found, or else its rule.
+    ///
+    /// @param warns whether it is a risk, or the rule is broken
+    /// @param spoken the same for the tooltip
+    record Tag(String text, boolean warns, String spoken) {
+        static final Tag NONE = new Tag("", false, "");
+    }
 
     /// The part of a row in the proposed moves.
     enum Role {
@@ -119,11 +120,14 @@ final class CardFacts {
         return derived().breaking();
     }
 
-    /// Returns the tooltip of a dot, with the rule that its instance breaks.
+    /// Returns the tooltip of a dot, with its instance's finding or the rule that it breaks.
     String hint(InstanceDot dot) {
-        return breaking().contains(dot.key())
-                ? texts.instance(dot) + " · " + messages.text("map.row.broken", rule(dot))
-                : texts.instance(dot);
+        return PlacedFindings.in(image)
+                .outageOf(dot.key())
+                .map(placed -> messages.text(placed.brief()))
+                .or(() -> Optional.of(tag(dot)).filter(Tag::warns).map(Tag::spoken))
+                .map(fault -> texts.instance(dot) + " · " + fault)
+                .orElseGet(() -> texts.instance(dot));
     }
 
     /// Describes the impact of all members of a lane failing together; empty if that is not known.
@@ -187,9 +191,14 @@ final class CardFacts {
         if (differing.contains(dot.key())) {
             return 1;
         }
-        return dot.tone() == InstanceDot.Tone.FAULTY || derived().breaking().contains(dot.key())
-                ? 2
-                : 3;
+        var findings = PlacedFindings.in(image);
+        if (dot.tone() == InstanceDot.Tone.FAULTY || findings.outageOf(dot.key()).isPresent()) {
+            return 2;
+        }
+        if (findings.riskOf(dot.key()).isPresent() || breaking().contains(dot.key())) {
+            return 3;
+        }
+        return dot.isUp() ? 4 : 5;
     }
 
     private String footnote(int instances, int rows) {
@@ -201,33 +210,57 @@ final class CardFacts {
     }
 
     private Row row(CardContent card, InstanceDot dot, boolean ringed) {
-        var instance = image.instance(dot.key());
-        var role = Role.STAYS;
-        var note = instance.map(one -> note(one, dot)).orElse("");
-        var move = moves.of(dot.key());
-        if (move.isPresent() && move.get().to().equals(card.member())) {
-            role = Role.ARRIVES;
-            note = messages.text("map.row.from", move.get().from());
-        } else if (move.isPresent()) {
-            role = Role.LEAVES;
-            note = messages.text("map.row.to", move.get().to());
+        var move = moves.of(dot.key()).orElse(null);
+        if (move == null) {
+            var down = PlacedFindings.in(image).outageOf(dot.key());
+            var note =
+                    down.map(placed -> messages.text(placed.brief()))
+                            .orElseGet(() -> note(card, dot));
+            var plain = dot.tone() == InstanceDot.Tone.FAULTY ? Tone.DANGER : Tone.NEUTRAL;
+            return new Row(
+                    dot,
+                    Role.STAYS,
+                    ringed,
+                    down.isPresent() ? Tag.NONE : tag(dot),
+                    note,
+                    down.map(Placed::tone).orElse(plain));
         }
-        if (role == Role.LEAVES && move.isPresent() && !move.get().copied().isEmpty()) {
-            // The progress takes the room of the rule and of the memory.
-            var copying = messages.text("map.row.copying", move.get().to(), move.get().copied());
-            return new Row(dot, role, ringed, "", false, copying, "");
+        if (move.to().equals(card.member())) {
+            var from = messages.text("map.row.from", move.from());
+            return new Row(
+                    dot,
+                    Role.ARRIVES,
+                    false,
+                    new Tag(rule(dot), false, rule(dot)),
+                    from,
+                    Tone.ACCENT);
         }
-        return new Row(
-                dot,
-                role,
-                ringed && role != Role.ARRIVES,
-                rule(dot),
-                role != Role.ARRIVES && derived().breaking().contains(dot.key()),
-                note,
-                instance.filter(_ -> dot.isUp())
-                        .map(this::memory)
-                        .or(() -> outage.flatMap(map -> lastKnown(map, card, dot)))
-                        .orElse(""));
+        if (move.copied().isEmpty()) {
+            var to = messages.text("map.row.to", move.to());
+            return new Row(dot, Role.LEAVES, ringed, tag(dot), to, Tone.ACCENT);
+        }
+        // The progress takes the room of the chip.
+        var copying = messages.text("map.row.copying", move.to(), move.copied());
+        return new Row(dot, Role.LEAVES, ringed, Tag.NONE, copying, Tone.ACCENT);
+    }
+
+    private Tag tag(InstanceDot dot) {
+        var rule = rule(dot);
+        if (breaking().contains(dot.key())) {
+            return new Tag(rule, true, messages.text("map.row.broken", rule));
+        }
+        return PlacedFindings.in(image)
+                .riskOf(dot.key())
+                .map(placed -> messages.text(placed.brief()))
+                .map(risk -> new Tag(risk, true, risk))
+                .orElse(new Tag(rule, false, rule));
+    }
+
+    private String note(CardContent card, InstanceDot dot) {
+        return image.instance(dot.key())
+                .map(instance -> note(instance, dot))
+                .or(() -> outage.flatMap(map -> lastKnown(map, card, dot)))
+                .orElse("");
     }
 
     private String rule(InstanceDot dot) {
@@ -260,24 +293,6 @@ final class CardFacts {
                 .flatMap(List::stream)
                 .findFirst()
                 .orElse("");
-    }
-
-    /// Returns a virtual machine's size, or what a container uses, or else its limit. Empty if none
-    /// is known: beside a name, "unknown" would be read as the state.
-    private String memory(Instance instance) {
-        var limit = InstanceMemory.limit(instance);
-        if (instance.isVirtualMachine() && limit.isPresent()) {
-            return messages.quantities().bytes(limit.getAsLong());
-        }
-        var state = instance.state();
-        long used =
-                state == null ? MeasuredUsage.of(image, instance).memory() : state.memory().usage();
-        if (used > 0) {
-            return messages.quantities().bytes(used);
-        }
-        return limit.isPresent()
-                ? messages.text("map.row.limit", messages.quantities().bytes(limit.getAsLong()))
-                : "";
     }
 
     private Gauge.Reading processor(CardContent card) {

@@ -169,9 +169,12 @@ final class CardTexts {
     }
 
     /// Returns the server's status message, localized if it is a known one. Omits it where it
-    /// contradicts the member's reachability. The work of a console takes its place, unless the
-    /// member is missing.
+    /// contradicts the member's reachability. A finding's evidence takes its place, or else the
+    /// work of a console, unless the member is missing.
     String message(CardContent card) {
+        if (card.presence().finding().isPresent()) {
+            return messages.text(card.presence().finding().get());
+        }
         if (card.presence().work().isPresent() && !card.isMissing()) {
             return work(card);
         }
@@ -199,7 +202,8 @@ final class CardTexts {
     /// Returns the text for the Raft view that says whether a member answers.
     String answering(CardContent card) {
         if (card.condition() == MemberStatus.ONLINE) {
-            return card.answers() ? messages.text("map.raft.answers") : condition(card);
+            boolean fine = card.answers() && card.presence().finding().isEmpty();
+            return fine ? messages.text("map.raft.answers") : condition(card);
         }
         return card.condition().inMaintenance() ? inMaintenance(card, false) : condition(card);
     }

@@ -2,7 +2,6 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.Widgets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
@@ -18,16 +17,10 @@ final class ChipRow extends Region {
 
     /// A role or a group.
     record Chip(String text, List<String> styles) {
-        /// Returns a member's groups, with `default` last, since it says the least.
-        ///
-        /// @param brief whether to leave out `default` if it is the only group
-        static List<Chip> groups(CardContent card, boolean brief) {
-            if (brief && card.groups().equals(List.of(DEFAULT_GROUP))) {
-                return List.of();
-            }
+        /// Returns a member's groups without `default`, which every new member has.
+        static List<Chip> groups(CardContent card) {
             return card.groups().stream()
-                    .filter(group -> !group.isEmpty())
-                    .sorted(Comparator.comparing(DEFAULT_GROUP::equals))
+                    .filter(group -> !group.isEmpty() && !group.equals(DEFAULT_GROUP))
                     .map(group -> new Chip(group, List.of("chip", "group-chip")))
                     .toList();
         }

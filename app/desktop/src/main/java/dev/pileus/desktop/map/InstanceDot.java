@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.history.timeline.RecordedInstance;
-import java.util.Set;
 
 /// An instance, shown as a coloured dot on its member's card in the cluster map.
 ///
@@ -52,8 +51,8 @@ record InstanceDot(String project, String name, String status, Tone tone) {
     }
 
     /// Returns this dot in red if its instance is stopped although it should run.
-    InstanceDot markedIfIn(Set<InstanceKey> failed) {
-        return tone == Tone.STOPPED && failed.contains(key())
+    InstanceDot markedIf(boolean shouldRun) {
+        return tone == Tone.STOPPED && shouldRun
                 ? new InstanceDot(project, name, status, Tone.FAULTY)
                 : this;
     }

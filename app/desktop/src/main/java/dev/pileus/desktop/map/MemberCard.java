@@ -31,9 +31,9 @@ final class MemberCard extends Pane {
     private static final PseudoClass MEDIUM = PseudoClass.getPseudoClass("medium");
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
+    private static final PseudoClass FAULTY = PseudoClass.getPseudoClass("faulty");
     private static final PseudoClass FAILING = PseudoClass.getPseudoClass("failing");
     private static final PseudoClass LISTING = PseudoClass.getPseudoClass("listing");
-    private static final PseudoClass DIAGNOSED = PseudoClass.getPseudoClass("diagnosed");
     private static final double LEFT = 14;
 
     private static final double DOTS_TOP = 76;
@@ -52,7 +52,7 @@ final class MemberCard extends Pane {
     private final CardCondition condition = new CardCondition();
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
-    private final CardLinks links = new CardLinks();
+    private final CardLink link = new CardLink();
     private @Nullable CardList list;
     private RowMeasures listing = RowMeasures.NONE;
     private @Nullable Tooltip fullText;
@@ -82,13 +82,13 @@ final class MemberCard extends Pane {
     private void addDetails() {
         getChildren().addAll(address, dots, processor, memory, groups, needed);
         getChildren().addAll(condition.nodes());
-        getChildren().addAll(links.nodes());
+        getChildren().add(link.node());
         tag.toFront();
     }
 
-    /// Gives the card its [CardLinks], shown while `offered` holds.
+    /// Gives the card its [CardLink], shown while `offered` holds.
     MemberCard linking(Predicate<CardContent> offered, Actions actions) {
-        links.connect(offered, actions);
+        link.connect(offered, actions);
         return this;
     }
 
@@ -99,7 +99,7 @@ final class MemberCard extends Pane {
     ///   and load; empty outside the Raft view
     /// @param room the rows that the card has room for; used only at full detail
     void show(CardContent newContent, String newDuty, Detail newDetail, RowMeasures room) {
-        links.show(newContent, newDetail, texts.messages());
+        link.show(newContent, newDetail, texts.messages());
         var newListing = newDetail == Detail.FULL ? room : RowMeasures.NONE;
         if (newContent.equals(content)
                 && newDuty.equals(duty)
@@ -129,8 +129,6 @@ final class MemberCard extends Pane {
             dots.show(newContent.dots(), full);
         }
         boolean diagnosed = newContent.presence().diagnosed();
-
-        pseudoClassStateChanged(DIAGNOSED, diagnosed);
         boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty() && !diagnosed;
         showLoad(newContent.load(), detailed && calm && !isListing());
         condition.show(newContent, duty, texts);
@@ -140,6 +138,7 @@ final class MemberCard extends Pane {
         pseudoClassStateChanged(COMPACT, detail == Detail.COMPACT);
         pseudoClassStateChanged(MEDIUM, detail == Detail.MEDIUM);
         pseudoClassStateChanged(SILENT, newContent.isMissing());
+        pseudoClassStateChanged(FAULTY, newContent.hasError());
         setAccessibleText(texts.accessible(newContent));
         updateTag();
         requestLayout();
@@ -197,7 +196,7 @@ final class MemberCard extends Pane {
     private void showChips(CardContent shown) {
         boolean full = detail == Detail.FULL;
         var chips = new ArrayList<>(texts.roles(shown, detail == Detail.COMPACT));
-        var memberships = ChipRow.Chip.groups(shown, !full);
+        var memberships = ChipRow.Chip.groups(shown);
         groups.setVisible(full && !isListing() && !condition.hasMessage());
         if (groups.isVisible()) {
             groups.show(memberships, memberships.size());
@@ -332,11 +331,11 @@ final class MemberCard extends Pane {
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
         tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 + extraHeight() : 10, tagWidth, 24);
-        double linksWidth = links.place(right, 52, innerWidth() - badges.widthFor(1));
+        double linkWidth = link.place(right, 52, innerWidth() - badges.widthFor(1));
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
-                Math.min(innerWidth() - linksWidth, badges.prefWidth(-1)),
+                Math.min(innerWidth() - linkWidth, badges.prefWidth(-1)),
                 badges.prefHeight(-1));
         dots.placeDots(LEFT, DOTS_TOP);
         var barWidth = (innerWidth() - 8) / 2;
@@ -353,8 +352,8 @@ final class MemberCard extends Pane {
         groups.resizeRelocate(LEFT, BOTTOM_ROW + extraHeight(), innerWidth() - neededWidth, 20);
     }
 
-    /// Lays out the heading of a card with rows in one line. The address is shown only if all roles
-    /// and groups fit before it.
+    /// Lays out the heading of a card with rows in one line. The groups give way to the address,
+    /// and the address to the first role.
     private void layoutHeading() {
         double left = CardList.INSET;
         double right = getPrefWidth() - left;
@@ -370,14 +369,14 @@ final class MemberCard extends Pane {
         double x = left + 18;
         double role = badges.widthFor(1);
         x += CardList.place(name, x, middle, Math.max((right - x) / 2, right - x - role - 12)) + 10;
-        x += CardList.place(badges, x, middle, right - x) + 6;
         double addressLeft = right - address.prefWidth(-1);
-        address.setVisible(!tag.isVisible() && x <= addressLeft);
+        address.setVisible(!tag.isVisible() && x + role + 6 <= addressLeft);
+        CardList.place(badges, x, middle, (address.isVisible() ? addressLeft - 6 : right) - x);
         CardList.place(address, addressLeft, middle, right - addressLeft);
 
         double width = getPrefWidth() - 2 * left;
         double top = 2 * middle - 2;
-        double beside = width - links.place(left + width, top + 8, width / 2);
+        double beside = width - link.place(left + width, top + 8, width / 2);
         condition.place(left, top, beside, width, listing.head());
     }
 

@@ -97,7 +97,7 @@ final class TrayCard extends HBox {
         name.setText(shown.member());
         home.setText(shown.home());
         var chips = new ArrayList<>(texts.roles(shown, true));
-        chips.addAll(ChipRow.Chip.groups(shown, true));
+        chips.addAll(ChipRow.Chip.groups(shown));
         badges.show(chips, shown.holdsDatabase() ? 1 : 0);
         boolean away = shown.presence().reachability().hasFailed();
 

@@ -10,6 +10,8 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances;
 import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -73,10 +75,20 @@ public final class LeftStopped {
 
     private static Sight look(ClusterImage image) {
         var byMember = new LinkedHashMap<String, List<InstanceKey>>();
+        var findings = PlacedFindings.in(image);
         for (var leftovers : LeftoverInstances.of(image)) {
-            byMember.put(leftovers.member(), leftovers.stopped());
+            var startable =
+                    leftovers.stopped().stream().filter(instance -> !isBlocked(instance, findings));
+            byMember.put(leftovers.member(), startable.toList());
         }
         return new Sight(image.takenAt(), byMember);
+    }
+
+    /// Returns whether an instance is down for lack of a pool or network, which its row says.
+    private static boolean isBlocked(InstanceKey instance, PlacedFindings findings) {
+        return findings.outageOf(instance)
+                .filter(placed -> placed.finding().code() == CheckCode.HALF_CREATED)
+                .isPresent();
     }
 
     /// Returns the instances last seen left stopped on a member.

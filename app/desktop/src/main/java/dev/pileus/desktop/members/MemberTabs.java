@@ -16,6 +16,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.MemberMemory;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class MemberTabs {
         var rows = new ArrayList<Node>();
         for (var instance : image.instancesOn(member)) {
             boolean unknown = InstanceReach.isUnknown(instance, image);
-            var dot = Widgets.dot(States.tone(instance, unknown));
+            var dot = Widgets.dot(PlacedFindings.in(image).tone(instance, unknown));
             var link = new Hyperlink(InstanceKey.of(instance).title());
             link.setOnAction(_ ->
                     context.shell()

@@ -6,7 +6,9 @@ import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.networks.BridgeFault;
 import dev.pileus.model.networks.NetworkSurvey;
 import dev.pileus.model.resources.ResourceKinds;
@@ -23,13 +25,18 @@ final class NetworkResourceView extends ResourceView<Network> {
         super(ResourceKinds.NETWORK, View.Place.NETWORKS, MaterialDesignL.LAN);
     }
 
-    /// A network with its state, in which a lost bridge takes the place of `Created`.
+    /// A network with its state, in which a lost bridge or a finding takes the place of `Created`.
     record Row(Network network, Tone tone, Phrase status) {
         static Row of(Network network, ClusterImage cluster) {
             var status = network.status();
             var listed = new Row(network, States.defined(status), States.definition(status));
+            var worst =
+                    PlacedFindings.in(cluster)
+                            .worst(new Entity.Network(network.project(), network.name()));
             return BridgeFault.of(network, cluster)
                     .map(fault -> new Row(network, Tone.DANGER, fault.status()))
+                    .or(() ->
+                            worst.map(finding -> new Row(network, finding.tone(), finding.brief())))
                     .orElseGet(() -> listed.doubted(cluster));
         }
 

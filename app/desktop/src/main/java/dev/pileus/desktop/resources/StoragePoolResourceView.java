@@ -7,12 +7,17 @@ import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Function;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
@@ -28,24 +33,45 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
     /// @param total bytes, summed over the members that report usage
     /// @param partial whether the sums lack a member
     /// @param fullest the member with the highest percentage in use
-    private record Row(StoragePool pool, long used, long total, boolean partial, Fill fullest) {
+    private record Row(
+            StoragePool pool, State state, long used, long total, boolean partial, Fill fullest) {
         static Row of(StoragePool pool, ClusterImage image) {
             // Counts a shared pool once, since every member reports the same usage for it.
-            int counted =
-                    image.capabilities().storage().isShared(pool) ? 1 : image.members().size();
-            var usages =
-                    image.members().stream()
-                            .flatMap(member -> member.load().stream())
-                            .flatMap(load ->
-                                    Optional.ofNullable(load.pools().get(pool.name())).stream())
-                            .limit(counted)
-                            .toList();
+            boolean shared = image.capabilities().storage().isShared(pool);
+            int counted = shared ? 1 : image.members().size();
+            var byMember = usages(pool, image);
+            var usages = byMember.values().stream().limit(counted).toList();
             return new Row(
                     pool,
+                    State.of(pool, image),
                     usages.stream().mapToLong(Usage::used).sum(),
                     usages.stream().mapToLong(Usage::total).sum(),
                     usages.size() < counted,
-                    Fill.fullest(pool, image));
+                    shared ? Fill.UNKNOWN : Fill.fullest(byMember));
+        }
+
+        private static Map<String, Usage> usages(StoragePool pool, ClusterImage image) {
+            var availability = new Availability.Lookup(image);
+            var usages = new LinkedHashMap<String, Usage>();
+            for (var member : image.members()) {
+                availability
+                        .usage(member, pool.name())
+                        .ifPresent(usage -> usages.put(member.name(), usage));
+            }
+            return usages;
+        }
+    }
+
+    /// A pool's state, in which a finding takes the place of `Created`.
+    private record State(Tone tone, Phrase name) {
+        static State of(StoragePool pool, ClusterImage image) {
+            return PlacedFindings.in(image)
+                    .worst(new Entity.StoragePool(pool.name()))
+                    .map(finding -> new State(finding.tone(), finding.brief()))
+                    .orElse(
+                            new State(
+                                    States.defined(pool.status()),
+                                    States.definition(pool.status())));
         }
     }
 
@@ -59,19 +85,11 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
             return new Fill(member, (int) (100.0 * usage.used() / usage.total()));
         }
 
-        static Fill fullest(StoragePool pool, ClusterImage image) {
-            return image.capabilities().storage().isShared(pool)
-                    ? UNKNOWN
-                    : image.members().stream()
-                            .flatMap(member ->
-                                    member
-                                            .load()
-                                            .map(load -> load.pools().get(pool.name()))
-                                            .filter(usage -> usage.total() > 0)
-                                            .map(usage -> of(member.name(), usage))
-                                            .stream())
-                            .max(Comparator.comparingInt(Fill::percent))
-                            .orElse(UNKNOWN);
+        static Fill fullest(Map<String, Usage> byMember) {
+            return byMember.entrySet().stream()
+                    .map(usage -> of(usage.getKey(), usage.getValue()))
+                    .max(Comparator.comparingInt(Fill::percent))
+                    .orElse(UNKNOWN);
         }
 
         Phrase text() {
@@ -86,11 +104,9 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
                 "pool.create",
                 List.of(
                         Column.<Row>of("name", row -> row.pool().name())
-                                .dotted(row -> States.defined(row.pool().status())),
+                                .dotted(row -> row.state().tone()),
                         Column.word(
-                                "status",
-                                row -> States.definition(row.pool().status()),
-                                row -> row.pool().status()),
+                                "status", row -> row.state().name(), row -> row.pool().status()),
                         Column.of("driver", row -> row.pool().driver()),
                         sum("occupied", Row::used),
                         sum("size", Row::total),
@@ -123,10 +139,11 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
 
     @Override
     public PlainPage page(StoragePool pool, ClusterImage cluster) {
+        var state = State.of(pool, cluster);
         return new PlainPage(
                 Phrase.verbatim(pool.name()),
-                States.defined(pool.status()),
-                PlainPage.joined(Phrase.verbatim(pool.driver()), States.definition(pool.status())),
+                state.tone(),
+                PlainPage.joined(Phrase.verbatim(pool.driver()), state.name()),
                 List.of(
                         Fact.of("inspector.group.members", PlainPage.sorted(pool.locations())),
                         UsedByLines.fact(pool.usedBy()),

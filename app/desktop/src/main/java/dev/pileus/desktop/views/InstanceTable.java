@@ -7,6 +7,7 @@ import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
@@ -24,8 +25,11 @@ import dev.pileus.model.cluster.state.Tags;
 import dev.pileus.model.forecast.start.Mobility;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.instances.schedules.SnapshotSettings;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +48,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// A table row: an instance with its addresses, migratability and resource usage.
     ///
     /// @param unknown whether its status is shown as unknown
+    /// @param finding the worst error or warning about it, in brief
     /// @param mobility whether it can be migrated, or why not
     /// @param usage empty unless the instance is running and its state is polled; visible rows are
     ///   polled first
@@ -53,8 +58,15 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             List<String> ipv6,
             List<String> tags,
             boolean unknown,
+            Tone tone,
+            Optional<Phrase> finding,
             Phrase mobility,
             Optional<UsageSample> usage) {
+        Phrase status() {
+            var state = States.name(instance, unknown);
+            return finding.map(brief -> PlainPage.joined(state, brief)).orElse(state);
+        }
+
         /// Returns the sum of the given usage metrics; empty if one of them is unknown.
         OptionalDouble figure(Figure... parts) {
             return usage.filter(sample ->
@@ -80,17 +92,20 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
 
         /// Creates a row with the instance's addresses and usage, and drops the rest of its runtime
         /// state.
-        static Row of(Instance instance, boolean unknown, Phrase mobility, UsageLog usage) {
+        static Row of(Instance instance, ClusterImage image, Phrase mobility, UsageLog usage) {
+            var key = InstanceKey.of(instance);
+            var findings = PlacedFindings.in(image);
+            boolean unknown = InstanceReach.isUnknown(instance, image);
             return new Row(
                     instance.state() == null ? instance : instance.withState(null),
                     InstanceAddresses.ipv4(instance),
                     InstanceAddresses.ipv6(instance),
                     Tags.of(instance),
                     unknown,
+                    findings.tone(instance, unknown),
+                    findings.outageOf(key).or(() -> findings.riskOf(key)).map(Placed::brief),
                     mobility,
-                    instance.state() == null
-                            ? Optional.empty()
-                            : usage.current(InstanceKey.of(instance)));
+                    instance.state() == null ? Optional.empty() : usage.current(key));
         }
 
         /// Returns whether the row holds this very `Instance` object (by reference). Always false
@@ -110,13 +125,15 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             Server server,
             ClusterDefinitions definitions,
             Set<String> failing,
-            List<ClusterMember> members) {
+            List<ClusterMember> members,
+            PlacedFindings findings) {
         static Basis of(ClusterImage image) {
             return new Basis(
                     image.server(),
                     image.definitions(),
                     States.silent(image),
-                    image.members().stream().map(MemberImage::member).toList());
+                    image.members().stream().map(MemberImage::member).toList(),
+                    PlacedFindings.in(image));
         }
     }
 
@@ -146,11 +163,10 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     @Override
     public List<Column<Row>> columns() {
         return List.of(
-                Column.<Row>of("name", row -> row.instance().name())
-                        .dotted(row -> States.tone(row.instance(), row.unknown())),
+                Column.<Row>of("name", row -> row.instance().name()).dotted(Row::tone),
                 Column.word(
                         "status",
-                        row -> States.name(row.instance(), row.unknown()),
+                        Row::status,
                         row -> row.unknown() ? "Unknown" : row.instance().status()),
                 Column.of("location", row -> row.instance().location()),
                 Column.of("ipv4", row -> String.join(", ", row.ipv4())),
@@ -222,8 +238,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             if (index < reusable.size() && reusable.get(index).shows(instance)) {
                 fresh.add(reusable.get(index));
             } else {
-                boolean unknown = InstanceReach.isUnknown(instance, image);
-                fresh.add(Row.of(instance, unknown, mobility.of(instance), usage.get()));
+                fresh.add(Row.of(instance, image, mobility.of(instance), usage.get()));
             }
         }
         basis = now;

@@ -9,16 +9,19 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -53,16 +56,27 @@ final class PoolUsageGrid {
     /// A table row: one member and the usage of each storage pool on it.
     ///
     /// @param usages by pool name; lacks pools for which the member reports no usage
-    private record Row(String member, Tone tone, Map<String, Usage> usages) {
-        static Row of(MemberImage member) {
+    /// @param unavailable the pools that the member cannot use
+    private record Row(
+            String member, Tone tone, Map<String, Usage> usages, Set<String> unavailable) {
+        static Row of(MemberImage member, List<String> pools, Availability.Lookup availability) {
+            var usages = new HashMap<String, Usage>();
+            var unavailable = new HashSet<String>();
+            for (var pool : pools) {
+                availability.usage(member, pool).ifPresent(usage -> usages.put(pool, usage));
+                if (availability.ofPool(member.name(), pool) == Availability.State.UNAVAILABLE) {
+                    unavailable.add(pool);
+                }
+            }
             return new Row(
                     member.name(),
-                    States.tone(member),
-                    member.load().map(MemberLoad::pools).orElse(Map.of()));
+                    unavailable.isEmpty() ? States.tone(member) : Tone.DANGER,
+                    usages,
+                    unavailable);
         }
 
         Optional<Usage> usage(String pool) {
-            return Optional.ofNullable(usages.get(pool)).filter(usage -> usage.total() > 0);
+            return Optional.ofNullable(usages.get(pool));
         }
 
         double share(String pool) {
@@ -104,7 +118,11 @@ final class PoolUsageGrid {
             table.getColumns().remove(1, table.getColumns().size());
             table.getColumns().addAll(names.stream().map(this::poolColumn).toList());
         }
-        var wanted = image.members().stream().map(Row::of).toList();
+        var availability = new Availability.Lookup(image);
+        var wanted =
+                image.members().stream()
+                        .map(member -> Row.of(member, names, availability))
+                        .toList();
         if (!wanted.equals(rows)) {
             var selected = table.getSelectionModel().getSelectedItem();
             rows.setAll(wanted);
@@ -178,12 +196,18 @@ final class PoolUsageGrid {
             super.updateItem(row, empty);
             var usage = Optional.ofNullable(row).flatMap(one -> one.usage(pool));
             bar.setVisible(usage.isPresent());
-            setText(row == null ? null : usage.map(this::text).orElse("–"));
+            setText(row == null ? null : usage.map(this::text).orElseGet(() -> absence(row)));
             if (row != null && usage.isPresent()) {
                 bar.setProgress(row.share(pool));
                 ScrollingSkin.paint(
                         bar, row.share(pool) < NEARLY_FULL ? Tone.NEUTRAL : Tone.DANGER);
             }
+        }
+
+        private String absence(Row row) {
+            return row.unavailable().contains(pool)
+                    ? messages.text("status.defined.unavailable")
+                    : "–";
         }
 
         private String text(Usage usage) {

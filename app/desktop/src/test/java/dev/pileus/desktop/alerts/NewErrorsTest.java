@@ -136,6 +136,13 @@ class NewErrorsTest {
     private static Finding finding(
             CheckCode code, Severity severity, String subject, long magnitude) {
         return new Finding(
-                code, severity, subject, magnitude, TEXT, TEXT, Remedy.open(TEXT, Remedy.Page.MAP));
+                code,
+                severity,
+                subject,
+                magnitude,
+                TEXT,
+                TEXT,
+                Remedy.open(TEXT, Remedy.Page.MAP),
+                List.of());
     }
 }

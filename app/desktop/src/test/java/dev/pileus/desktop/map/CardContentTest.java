@@ -51,7 +51,7 @@ class CardContentTest {
                         instance("b", "Stopped", 102),
                         instance("c", "Running", 103));
         assertThat(card.instanceCounts()).isEqualTo(Map.of("Running", 2L, "Stopped", 1L));
-        assertThat(card.dots()).extracting(InstanceDot::name).containsExactly("a", "c", "b");
+        assertThat(card.dots()).extracting(InstanceDot::name).containsExactly("a", "b", "c");
     }
 
     @Test

@@ -59,6 +59,7 @@ final class CardSamples {
                         Reachability.answers(Reachability.Probe.HEARTBEAT),
                         true,
                         false,
+                        Optional.empty(),
                         Optional.empty()),
                 badges,
                 domain,
