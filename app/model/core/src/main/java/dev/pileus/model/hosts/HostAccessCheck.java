@@ -1,7 +1,6 @@
 package dev.pileus.model.hosts;
 
 import dev.pileus.base.Deadline;
-import dev.pileus.model.cluster.ParallelReads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -9,23 +8,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /// Tests the host access with one login for each member, and changes nothing.
-///
-/// Many rejected logins can get a user or an address banned. The test therefore begins with a few
-/// logins, allows one more at a time for each that is not rejected, and gives up after a few
-/// rejections.
 public final class HostAccessCheck {
-
-    static final int MOST_REJECTIONS = 5;
-
-    private static final int MOST_AT_ONCE = 48;
-
     /// Outlasts the ten seconds that `ssh` waits for a connection, so that it can give the reason.
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -61,8 +48,6 @@ public final class HostAccessCheck {
 
     private final Hosts hosts;
     private final Deadline end;
-    private final Semaphore logins = new Semaphore(MOST_REJECTIONS, true);
-    private final AtomicInteger rejections = new AtomicInteger();
 
     HostAccessCheck(Hosts hosts, Deadline end) {
         this.hosts = hosts;
@@ -82,10 +67,11 @@ public final class HostAccessCheck {
             throws InterruptedException {
         var results = new ConcurrentLinkedQueue<Result>();
         Consumer<Result> keep = results::add;
-        ParallelReads.forEach(
-                members,
-                hosts.isBehindBastion() ? Hosts.MAX_LOGINS_AT_BASTION : MOST_AT_ONCE,
-                member -> keep.andThen(progress).accept(test(member)));
+        new HostRound(hosts, "[ -z \"$SUDO_USER\" ] || echo " + BY_SUDO, LOGIN_TIMEOUT, end)
+                .run(
+                        members,
+                        (member, answer) ->
+                                keep.andThen(progress).accept(result(member.name(), answer)));
         return results.stream().sorted(Result.WORST_FIRST).toList();
     }
 
@@ -102,53 +88,24 @@ public final class HostAccessCheck {
                         asked.size()));
     }
 
-    private Result test(HostTarget member) {
-        if (hosts.access().isByHand(member.name())) {
-            return new Result(member.name(), Kind.BY_HAND, Phrase.of("services.test.byHand"));
-        }
-        try {
-            logins.acquire();
-        } catch (InterruptedException cancelled) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException();
-        }
-        boolean rejected = rejections.get() >= MOST_REJECTIONS;
-        if (rejected || end.passed()) {
-            logins.release();
-            return new Result(
-                    member.name(),
-                    Kind.UNTESTED,
-                    Phrase.of(rejected ? "services.test.spared" : "services.test.late"));
-        }
-        return logIn(member);
-    }
-
-    private Result logIn(HostTarget member) {
-        var command =
-                "[ -z \"$SUDO_USER\" ] || echo %s\n%s"
-                        .formatted(
-                                BY_SUDO, OwnAddress.command(member.fill(hosts.stateDirectory())));
-        var reply = hosts.run(member, command, "", LOGIN_TIMEOUT);
-        if (!isRejection(reply)) {
-            logins.release(2);
-        } else if (rejections.incrementAndGet() >= MOST_REJECTIONS) {
-            // Wakes the members that wait, which are then left untested.
-            logins.release();
-        }
-        if (hosts.identify(member, reply) instanceof HostReply.Failure failure) {
-            return new Result(member.name(), Kind.FAILED, failure.summary());
-        }
-        boolean bySudo =
-                reply instanceof HostReply.Succeeded(var output) && output.contains(BY_SUDO);
-        return new Result(
-                member.name(),
-                Kind.WORKS,
-                Phrase.of(bySudo ? "services.test.sudo" : "services.test.root"));
-    }
-
-    /// Counts a refusal of `sudo` too, which a host may report to its administrator each time.
-    private static boolean isRejection(HostReply reply) {
-        return reply instanceof HostReply.Refused
-                || (reply instanceof HostReply.NotConnected failed && failed.isRejection());
+    private static Result result(String member, HostRound.Answer answer) {
+        return switch (answer) {
+            case HostRound.Answer.Printed(var output) ->
+                    new Result(
+                            member,
+                            Kind.WORKS,
+                            Phrase.of(
+                                    output.contains(BY_SUDO)
+                                            ? "services.test.sudo"
+                                            : "services.test.root"));
+            case HostRound.Answer.Failed(var failure) ->
+                    new Result(member, Kind.FAILED, failure.summary());
+            case HostRound.Unasked.BY_HAND ->
+                    new Result(member, Kind.BY_HAND, Phrase.of("services.test.byHand"));
+            case HostRound.Unasked.SPARED ->
+                    new Result(member, Kind.UNTESTED, Phrase.of("services.test.spared"));
+            case HostRound.Unasked.LATE ->
+                    new Result(member, Kind.UNTESTED, Phrase.of("services.test.late"));
+        };
     }
 }

@@ -57,7 +57,7 @@ class HostAccessCheckTest {
     void givesUpAfterAFewRejectedLogins() throws Exception {
         var results = check(1000, Deadline.never(), _ -> DENIED);
 
-        assertThat(logins).hasValue(HostAccessCheck.MOST_REJECTIONS);
+        assertThat(logins).hasValue(HostRound.MOST_REJECTIONS);
         assertThat(results)
                 .hasSize(1000)
                 .filteredOn(result -> result.kind() == Kind.UNTESTED)
