@@ -44,6 +44,7 @@ class PackageOrderTest {
                     "backup",
                     "transfer",
                     "shutdown",
+                    "compare",
                     "health",
                     "balance",
                     "rolling",

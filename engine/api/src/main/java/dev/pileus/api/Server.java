@@ -87,10 +87,12 @@ public record Server(
             String certificateFingerprint,
             String driver,
             String driverVersion,
+            String firewall,
             String kernel,
             String kernelArchitecture,
             String kernelVersion,
             Map<String, String> kernelFeatures,
+            Map<String, String> lxcFeatures,
             String osName,
             String osVersion,
             String project,
@@ -103,17 +105,19 @@ public record Server(
             List<StorageDriver> storageSupportedDrivers) {
         static final ServerEnvironment NONE =
                 new ServerEnvironment(
-                        List.of(), List.of(), "", "", "", "", "", "", "", Map.of(), "", "", "", "",
-                        false, "", "", 0, "", List.of());
+                        List.of(), List.of(), "", "", "", "", "", "", "", "", Map.of(), Map.of(),
+                        "", "", "", "", false, "", "", 0, "", List.of());
 
         /// A storage driver that the server supports.
         ///
         /// @param remote whether all members share its storage; null if the server does not say
         public record StorageDriver(
                 @JsonProperty("Name") String name,
+                @JsonProperty("Version") String version,
                 @JsonProperty("Remote") @Nullable Boolean remote) {
             public StorageDriver {
                 name = Absent.text(name);
+                version = Absent.text(version);
             }
         }
 
@@ -124,10 +128,12 @@ public record Server(
             certificateFingerprint = Absent.text(certificateFingerprint);
             driver = Absent.text(driver);
             driverVersion = Absent.text(driverVersion);
+            firewall = Absent.text(firewall);
             kernel = Absent.text(kernel);
             kernelArchitecture = Absent.text(kernelArchitecture);
             kernelVersion = Absent.text(kernelVersion);
             kernelFeatures = Absent.map(kernelFeatures);
+            lxcFeatures = Absent.map(lxcFeatures);
             osName = Absent.text(osName);
             osVersion = Absent.text(osVersion);
             project = Absent.text(project);

@@ -1,0 +1,52 @@
+package dev.pileus.model.compare;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Compares root's ranges in `/etc/subuid` and `/etc/subgid` with what containers need.
+final class IdRanges {
+    /// The IDs that all ordinary containers share, and the usual size of an isolated one's range.
+    static final long SHARED = 65_536;
+
+    private static final Pattern RANGE = Pattern.compile("\\d+:(\\d{1,12})");
+
+    private IdRanges() {}
+
+    /// Returns the number of IDs in a value of [Trait.Kind#ID_RANGE]; empty if a file names no
+    /// range, since the daemon may then use a default.
+    static OptionalLong size(String value) {
+        long least =
+                Stream.of(value.split(HostTraits.GROUP_IDS, -1))
+                        .mapToLong(IdRanges::sum)
+                        .min()
+                        .orElse(0);
+        return least == 0 ? OptionalLong.empty() : OptionalLong.of(least);
+    }
+
+    private static long sum(String ranges) {
+        return RANGE.matcher(ranges)
+                .results()
+                .mapToLong(range -> Long.parseLong(range.group(1)))
+                .sum();
+    }
+
+    static boolean isIsolated(Instance instance) {
+        return Flags.isOn(instance.setting("security.idmap.isolated")) && isUnprivileged(instance);
+    }
+
+    private static boolean isUnprivileged(Instance instance) {
+        return !instance.isVirtualMachine() && !Flags.isOn(instance.setting("security.privileged"));
+    }
+
+    /// Returns the fewest IDs that root needs on a host to start an instance there.
+    static long needed(Instance instance) {
+        if (!isIsolated(instance)) {
+            return isUnprivileged(instance) ? SHARED : 0;
+        }
+        var size = instance.setting("security.idmap.size");
+        return SHARED + (size.matches("\\d{1,10}") ? Long.parseLong(size) : SHARED);
+    }
+}

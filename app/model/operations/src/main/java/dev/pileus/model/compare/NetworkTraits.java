@@ -1,0 +1,106 @@
+package dev.pileus.model.compare;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Network;
+import dev.pileus.api.Project;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Reads;
+import dev.pileus.model.compare.Trait.Kind;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads the state and the MTU of bridges, and of the parents of other networks. A parent's name is
+/// not compared, since it may differ by design. Thread-safe.
+public final class NetworkTraits {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkTraits.class);
+    private static final Set<String> TYPES = Set.of("bridge", "macvlan", "physical", "sriov");
+
+    private final ClusterImage image;
+    private final List<Network> networks;
+    private final int omitted;
+
+    /// Chooses the networks to read, the most used first.
+    ///
+    /// @param budget the most networks times members; each takes one or two requests
+    public NetworkTraits(ClusterImage image, int budget) {
+        this.image = image;
+        var all =
+                image.definitions().networks().stream()
+                        .filter(network -> TYPES.contains(network.type()))
+                        .filter(network ->
+                                Set.of("Created", "Unavailable").contains(network.status()))
+                        .sorted(
+                                Comparator.comparingInt(
+                                                (Network network) -> -network.usedBy().size())
+                                        .thenComparing(Network::name))
+                        .toList();
+        int members = image.members().size();
+        networks = all.stream().limit(members < 2 ? 0 : budget / members).toList();
+        omitted = members < 2 ? 0 : all.size() - networks.size();
+    }
+
+    /// Returns the number of networks that exceed the budget.
+    int omitted() {
+        return omitted;
+    }
+
+    /// Reads one member's interfaces. Blocks. Those of a member in maintenance stay unknown, since
+    /// an evacuation may stop its networks.
+    public MemberTraits read(ServerApi api, String member) {
+        var values = new HashMap<Trait, String>();
+        if (image.member(member)
+                .filter(found -> found.condition() == MemberStatus.ONLINE)
+                .isEmpty()) {
+            return MemberTraits.NONE;
+        }
+        // A restricted client gets 404 for every host interface.
+        boolean partial = image.isRestricted() && !networks.isEmpty();
+        for (var network : partial ? List.<Network>of() : networks) {
+            try {
+                values.putAll(read(api, member, network));
+            } catch (ClientException | IllegalArgumentException failed) {
+                LOG.debug("Cannot read {} on {}: {}", network.name(), member, failed.getMessage());
+                partial = true;
+                if (failed instanceof ClientException hung && hung.isOutcomeUnknown()) {
+                    break;
+                }
+            }
+        }
+        return new MemberTraits(values, Set.of(), partial);
+    }
+
+    private Map<Trait, String> read(ServerApi api, String member, Network network) {
+        boolean bridge = network.type().equals("bridge");
+        var device = bridge ? network.name() : parent(api, member, network);
+        if (device.isEmpty() || device.equals("none")) {
+            return Map.of();
+        }
+        var state = new Trait(bridge ? Kind.BRIDGE_STATE : Kind.PARENT_STATE, network.name());
+        var mtu = new Trait(bridge ? Kind.BRIDGE_MTU : Kind.PARENT_MTU, network.name());
+        return Reads.ifFound(() -> api.networks().state(Project.DEFAULT, device, member))
+                .map(link -> Map.of(state, link.state(), mtu, Integer.toString(link.mtu())))
+                .orElseGet(() -> isLent(network, member) ? Map.of() : Map.of(state, Trait.MISSING));
+    }
+
+    private static String parent(ServerApi api, String member, Network network) {
+        return Reads.ifFound(() -> api.networks().getAt(network.project(), member, network.name()))
+                .map(local -> local.config().get("parent"))
+                .orElse("");
+    }
+
+    /// Returns whether a running instance has taken the parent of a physical network from the host.
+    private boolean isLent(Network network, String member) {
+        return network.type().equals("physical")
+                && image.instancesOn(member).stream()
+                        .filter(instance -> instance.isUp())
+                        .flatMap(instance -> instance.expandedDevices().values().stream())
+                        .anyMatch(device -> network.name().equals(device.get("network")));
+    }
+}
