@@ -6,7 +6,7 @@ if not exist "%PILEUS_HOME%lib\console.options" goto incomplete
 
 set "PILEUS_OPTIONS=console"
 set "PILEUS_MAIN=dev.pileus.desktop.ConsoleMain"
-for %%C in (check diagnose plan apply maintain backup copy history login logout accept-certificate completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
+for %%C in (check diagnose compare plan apply maintain backup copy history login logout accept-certificate completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
 if "%PILEUS_OPTIONS%"=="command" set "PILEUS_MAIN=dev.pileus.command.CommandMain"
 for %%C in (apply backup copy) do if "%~1"=="%%C" set "PILEUS_OPTIONS=transfer"
 
@@ -52,4 +52,5 @@ rem After a double click the window would close with the message.
 if "%~1"=="" pause
 rem To monitoring, 1 means warnings.
 if "%~1"=="check" exit /b 3
+if "%~1"=="compare" exit /b 3
 exit /b 1

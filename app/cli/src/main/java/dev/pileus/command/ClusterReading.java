@@ -23,6 +23,7 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /// Reads the cluster state from which a command computes a plan. Its methods block.
 final class ClusterReading {
@@ -40,26 +41,33 @@ final class ClusterReading {
     /// @throws CommandFailure if the members or the server cannot be read
     static ClusterImage fresh(ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException {
-        var image = withNotices(cluster, invocation);
+        var image = fresh(cluster, invocation, EnumSet.allOf(Part.class));
+        ShutdownNote.in(invocation.directory(), cluster.connection().lastCluster()).follow(image);
+        return BackupStatus.inform(image, invocation.directory(), cluster.connection());
+    }
+
+    /// Reads some parts of the cluster, and probes its members.
+    ///
+    /// @throws CommandFailure if the members or the server cannot be read
+    static ClusterImage fresh(ConnectedCluster cluster, Invocation invocation, Set<Part> parts)
+            throws InterruptedException {
+        var image = withNotices(cluster, invocation, parts);
         if (image.link() instanceof Link.Interrupted(var trouble, _)) {
             throw new CommandFailure(
                     Phrase.verbatim(
                             new OpeningTexts(invocation.messages()).of(cluster.name(), trouble)));
         }
         require(image, Part.SERVER);
-        ShutdownNote.in(invocation.directory(), cluster.connection().lastCluster()).follow(image);
-        return BackupStatus.inform(image, invocation.directory(), cluster.connection());
+        return image;
     }
 
-    private static ClusterImage withNotices(ConnectedCluster cluster, Invocation invocation)
+    private static ClusterImage withNotices(
+            ConnectedCluster cluster, Invocation invocation, Set<Part> parts)
             throws InterruptedException {
         var notices = Thread.startVirtualThread(() -> tellWaiting(invocation));
         try {
             return FreshImage.read(
-                    cluster.connection().api(),
-                    EnumSet.allOf(Part.class),
-                    MEMBER_TIMEOUT,
-                    invocation.clock());
+                    cluster.connection().api(), parts, MEMBER_TIMEOUT, invocation.clock());
         } finally {
             notices.interrupt();
         }

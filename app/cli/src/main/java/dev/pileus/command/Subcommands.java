@@ -18,6 +18,7 @@ final class Subcommands {
             List.of(
                     new Entry("check", CheckCommand::new),
                     new Entry("diagnose", DiagnoseCommand::new),
+                    new Entry("compare", CompareCommand::new),
                     new Entry("plan", PlanCommand::new),
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),

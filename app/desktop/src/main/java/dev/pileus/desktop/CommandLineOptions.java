@@ -51,6 +51,7 @@ final class CommandLineOptions {
             Commands, which open no window (pileus COMMAND --help explains each):
               check               Check the health of a cluster.
               diagnose            Tell why members are down.
+              compare             Show what differs between the members.
               plan                Print what a change would do, or save it.
               apply               Run a saved plan.
               maintain            Reboot or update members one after the other.
