@@ -224,7 +224,7 @@ final class Console {
     private void furnish(Clock clock) {
         shell.inspector().set(Optional.of(inspector));
         shell.activity().set(Optional.of(activity));
-        new ClusterViews(shell, cluster, settings).add(lifetime);
+        new ClusterViews(shell, cluster, settings, tasks).add(lifetime);
         shell.search().add(EntitySource.of(shell, cluster), lifetime);
         lifetime.follow(cluster.image(), _ -> shell.search().tellNews());
         shell.search()

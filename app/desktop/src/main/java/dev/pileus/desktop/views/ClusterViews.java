@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.preferences.Settings;
@@ -24,8 +25,10 @@ public final class ClusterViews {
     private final Shell shell;
     private final ShownCluster cluster;
     private final Settings settings;
+    private final Tasks tasks;
 
-    public ClusterViews(Shell shell, ShownCluster cluster, Settings settings) {
+    public ClusterViews(Shell shell, ShownCluster cluster, Settings settings, Tasks tasks) {
+        this.tasks = tasks;
         this.shell = shell;
         this.cluster = cluster;
         this.settings = settings;
@@ -35,7 +38,7 @@ public final class ClusterViews {
     public void add(Lifetime lifetime) {
         List<TableDefinition<?>> listings =
                 List.of(
-                        new MemberTable(cluster.hosts().known()::getValue),
+                        new MemberTable(cluster, tasks),
                         new InstanceTable(cluster.states()::usage),
                         new GroupTable(),
                         new CertificateTable(),

@@ -1,47 +1,76 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.MemberState.Usage;
+import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.InstanceStates;
+import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.figures.MemberHost;
 import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.status.MemberStanding;
+import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// Defines the table of cluster members, with the columns of `incus cluster list`. The status
-/// column comes early, where no long text can push it out of view.
+/// Defines the table of cluster members. The status column comes early, where no long text can push
+/// it out of view.
 final class MemberTable implements TableDefinition<MemberTable.Row> {
-    private final Supplier<Map<String, MemberHost>> hosts;
+    private final ShownCluster cluster;
+    private final Tasks tasks;
+    private Optional<RebootAnswers> reboots = Optional.empty();
 
     /// A table row: a cluster member and the details of its host.
     ///
     /// @param host version, kernel and hardware; empty unless the member answers and they have been
     ///   read, which is done for visible rows first
-    record Row(MemberImage image, MemberStanding standing, Optional<MemberHost> host) {
+    /// @param instances empty while they are not listed
+    /// @param reboot empty until it is computed, which is done only for visible rows
+    record Row(
+            MemberImage image,
+            MemberStanding standing,
+            Optional<MemberHost> host,
+            Optional<Instances> instances,
+            Optional<RebootAnswers.Cell> reboot) {
         ClusterMember member() {
             return image.member();
         }
     }
 
-    MemberTable(Supplier<Map<String, MemberHost>> hosts) {
-        this.hosts = hosts;
+    /// The number of a member's instances, and of those that are known to be stopped.
+    record Instances(int all, int stopped) {
+        static Instances of(List<Instance> instances) {
+            return new Instances(
+                    instances.size(),
+                    (int)
+                            instances.stream()
+                                    .filter(instance -> instance.statusCode() == StatusCode.STOPPED)
+                                    .count());
+        }
+    }
+
+    MemberTable(ShownCluster cluster, Tasks tasks) {
+        this.cluster = cluster;
+        this.tasks = tasks;
     }
 
     @Override
@@ -65,71 +94,83 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
                 Column.<Row>of("name", row -> row.image().name())
                         .dotted(row -> row.standing().tone()),
                 Column.word("status", row -> row.standing().name(), row -> row.member().status()),
-                Column.of("roles", row -> String.join(", ", row.member().roles())),
+                MemberColumns.roles(),
+                MemberColumns.load(),
+                MemberColumns.memory(),
+                MemberColumns.instances(),
+                MemberColumns.uptime(),
+                reboot(),
                 Column.<Row>of("architecture", row -> row.member().architecture()).spare(),
                 Column.of("domain", row -> row.member().failureDomain()),
                 Column.of("groups", row -> String.join(", ", row.member().groups())),
                 Column.<Row>of("description", row -> row.member().description()).spare(),
                 Column.of("version", row -> row.host().map(MemberHost::version).orElse("")),
                 Column.of("kernel", row -> row.host().map(MemberHost::kernel).orElse("")),
-                Column.word(
-                        "hardware",
-                        row -> row.host().map(MemberHost::size).orElse(Phrase.verbatim("")),
-                        _ -> ""),
-                new Column<>(
-                        "storage",
-                        row -> storage(row.image()),
-                        _ -> "",
-                        Comparator.comparingInt(row -> fullest(row.image())),
-                        Column.Manner.plain()),
-                Column.of("url", row -> row.member().url()),
+                Column.<Row>word(
+                                "hardware",
+                                row -> row.host().map(MemberHost::size).orElse(Phrase.verbatim("")),
+                                _ -> "")
+                        .spare(),
+                MemberColumns.storage(),
+                Column.<Row>of("url", row -> row.member().url()).spare(),
                 Column.word(
                         "message",
                         row -> States.message(row.image()),
                         row -> row.member().message()));
     }
 
-    /// Describes the usage of each storage pool on a member.
-    private static Phrase storage(MemberImage member) {
-        return new Phrase.Joined(
-                " · ",
-                pools(member)
-                        .map(pool ->
-                                Phrase.of(
-                                        "views.pool.fill",
-                                        pool.getKey(),
-                                        percent(pool.getValue()),
-                                        new Phrase.Bytes(pool.getValue().total())))
-                        .toList());
+    /// Does not sort a table that has answers only in sight, since that would change what is.
+    private Column<Row> reboot() {
+        return new Column<Row>(
+                        "reboot",
+                        row ->
+                                row.reboot()
+                                        .map(RebootAnswers.Cell::text)
+                                        .orElse(Phrase.verbatim("")),
+                        _ -> "",
+                        Comparator.comparing(
+                                row -> isLarge() ? Answer.UNKNOWN : answer(row),
+                                MemberVerdict.SEVERITY),
+                        Column.Manner.plain())
+                .dotted(row ->
+                        row.reboot().isPresent() ? RebootWords.tone(answer(row)) : Tone.NEUTRAL);
     }
 
-    private static int fullest(MemberImage member) {
-        return pools(member).mapToInt(pool -> percent(pool.getValue())).max().orElse(-1);
+    private static Answer answer(Row row) {
+        return row.reboot().map(RebootAnswers.Cell::answer).orElse(Answer.UNKNOWN);
     }
 
-    private static Stream<Map.Entry<String, Usage>> pools(MemberImage member) {
-        return member.load().stream()
-                .flatMap(load -> load.pools().entrySet().stream())
-                .filter(pool -> pool.getValue().total() > 0)
-                .sorted(Map.Entry.comparingByKey());
+    private boolean isLarge() {
+        return cluster.image().get().members().size() > RebootAnswers.MOST;
     }
 
-    /// Returns the used share of a pool in percent, rounded down.
-    private static int percent(Usage usage) {
-        return (int) (100.0 * usage.used() / usage.total());
+    @Override
+    public Runnable computeInSight(
+            Supplier<Stream<Subject>> inSight, Runnable changed, Lifetime shown) {
+        var answers =
+                new RebootAnswers(
+                        tasks,
+                        cluster.image()::get,
+                        () -> inSight.get().limit(RebootAnswers.MOST).map(Subject::name).toList(),
+                        changed,
+                        shown);
+        reboots = Optional.of(answers);
+        return answers::update;
     }
 
     @Override
     public List<String> dispensable() {
         return List.of(
-                "url",
                 "kernel",
-                "hardware",
+                "groups",
                 "message",
                 "storage",
                 "version",
-                "groups",
                 "domain",
+                "uptime",
+                "load",
+                "memory",
+                "instances",
                 "roles");
     }
 
@@ -141,13 +182,21 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     @Override
     public List<Row> rows(ClusterImage image) {
         var work = OwnWork.of(image);
-        var known = hosts.get();
+        var known = cluster.hosts().known().getValue();
+        var instances = image.instancesByMember();
+        boolean listed = !image.pending().contains(UnreadPart.Part.INSTANCES);
         return image.members().stream()
                 .map(member ->
                         new Row(
                                 member,
                                 MemberStanding.of(member, work),
-                                Optional.ofNullable(known.get(member.name()))))
+                                Optional.ofNullable(known.get(member.name())),
+                                Optional.of(
+                                                Instances.of(
+                                                        instances.getOrDefault(
+                                                                member.name(), List.of())))
+                                        .filter(_ -> listed),
+                                reboots.flatMap(answers -> answers.of(member.name()))))
                 .toList();
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,12 +121,20 @@ final class TableController<T> {
                         .flatMap(_ ->
                                 ((VirtualFlow<?>) table.lookup(".virtual-flow")).positionProperty())
                         .orElse(0);
-        states.watch(() -> rowsFrom(position.getValue().doubleValue()), lifetime);
+        Supplier<Stream<Subject>> inSight = () -> rowsFrom(position.getValue().doubleValue());
+        states.watch(inSight, lifetime);
+        var compute = listing.computeInSight(inSight, this::show, lifetime);
+        lifetime.follow(cluster.image(), _ -> compute.run());
+        lifetime.follow(table.getItems(), compute);
+        lifetime.follow(root.sceneProperty(), _ -> compute.run());
         lifetime.follow(table.getItems(), states::update);
         lifetime.follow(root.sceneProperty(), _ -> states.update());
         // Polls no rows that only pass by: each answer costs a pass over all rows.
         var rest = new PauseTransition(AT_REST);
-        rest.setOnFinished(_ -> states.update());
+        rest.setOnFinished(_ -> {
+            states.update();
+            compute.run();
+        });
         lifetime.follow(position, _ -> rest.playFromStart());
         lifetime.atEnd(rest::stop);
     }

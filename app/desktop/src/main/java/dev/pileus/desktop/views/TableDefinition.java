@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Content;
@@ -15,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 
 /// Defines the table view for one kind of entity.
@@ -70,6 +73,16 @@ interface TableDefinition<T> {
     /// here, so that an action reaches only those that match.
     default List<T> rowsToFilter(ClusterImage image) {
         return rows(image);
+    }
+
+    /// Prepares the values that are computed only for the rows in sight.
+    ///
+    /// @param inSight gives the entities from the first visible row on; none while hidden
+    /// @param changed has the rows read again
+    /// @return runs whenever the cluster or the visible rows have changed
+    default Runnable computeInSight(
+            Supplier<Stream<Subject>> inSight, Runnable changed, Lifetime shown) {
+        return () -> {};
     }
 
     /// Returns the entity that identifies a row across updates of the cluster state.

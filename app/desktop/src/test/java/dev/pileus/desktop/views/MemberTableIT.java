@@ -1,0 +1,75 @@
+package dev.pileus.desktop.views;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.control.TableView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(Desktop.class)
+class MemberTableIT {
+    @TempDir Path settings;
+
+    @Test
+    void aSmallWindowShowsRolesFiguresAndTheAnswerToAReboot() {
+        try (var console = SampleConsole.usual(settings)) {
+            console.resize(1100, 700);
+            var scene = scene(6).running("m2", "web").stopped("m2", "old");
+            scene.image().memberNames().forEach(name -> scene.uses(name, 32, 1));
+            console.show(scene.image());
+            console.click("#nav-members");
+            console.awaitSaid("Yes");
+
+            console.photograph("members-small");
+            console.assertNothingCut("#view");
+            assertThat(console.saidIn("#table-members"))
+                    .contains(
+                            "leader",
+                            "voter",
+                            "stand-by",
+                            "spare",
+                            "25% of 128 GiB",
+                            "2 (1 stopped)",
+                            "After evacuation")
+                    .noneMatch(text -> text.contains("database"));
+        }
+    }
+
+    @Test
+    void ofAThousandMembersOnlyThoseInSightAreAssessed() {
+        try (var console = SampleConsole.usual(settings)) {
+            console.show(scene(1000).running("m990", "web").image());
+            console.click("#nav-members");
+            console.awaitSaid("Yes");
+            var table = (TableView<?>) console.node("#table-members");
+            assertThat(assessed(table)).hasSize(RebootAnswers.MOST).doesNotContain("m990");
+
+            Desktop.act(() -> table.scrollTo(985));
+            console.awaitSaid("After evacuation");
+            assertThat(assessed(table)).hasSize(RebootAnswers.MOST).contains("m990");
+        }
+    }
+
+    private static Scene scene(int members) {
+        var names = IntStream.rangeClosed(1, members).mapToObj(number -> "m" + number);
+        return Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new));
+    }
+
+    private static List<String> assessed(TableView<?> table) {
+        return FxThread.ask(() ->
+                table.getItems().stream()
+                        .map(item -> (MemberTable.Row) ((EntityRow<?>) item).value().get())
+                        .filter(row -> row.reboot().isPresent())
+                        .map(row -> row.image().name())
+                        .toList());
+    }
+}
