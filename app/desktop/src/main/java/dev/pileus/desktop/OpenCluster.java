@@ -11,6 +11,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.change.PlanService;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.cluster.figures.FigureTabs;
+import dev.pileus.desktop.compare.CompareWiring;
 import dev.pileus.desktop.connections.marks.MarkActions;
 import dev.pileus.desktop.connections.wizard.AcceptCertificateWorkflow;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
@@ -246,6 +247,12 @@ final class OpenCluster implements AutoCloseable {
                         services.book().directory(),
                         services.time(),
                         outages::refresh);
+        CompareWiring.offer(
+                context,
+                services.book().directory(),
+                services.time(),
+                live::observe,
+                rolling::propose);
         readRestWhenShown();
     }
 

@@ -111,6 +111,16 @@ public final class RollingWiring implements AutoCloseable {
                                 : entity.all().stream().map(Subject::name).toList());
     }
 
+    /// Opens the wizard for pending work, or tells why this client cannot start a run.
+    public void propose(PendingWork work) {
+        var shell = context.shell();
+        shell.actions()
+                .hindrance("rolling.start", new Entity.Console())
+                .ifPresentOrElse(
+                        shell::hint,
+                        () -> new RunDecisions(context, session).start(work.members(), work::fill));
+    }
+
     /// Stops executing the rolling run, which stays saved. Blocks; call it before the connection is
     /// closed, or the run would record the closed connection as a failure.
     @Override

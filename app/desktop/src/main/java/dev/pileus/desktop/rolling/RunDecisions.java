@@ -11,6 +11,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Carries out the user's commands for a rolling run, such as start, resume and stop, and asks for
 /// confirmation if they cannot be undone.
@@ -20,6 +21,11 @@ record RunDecisions(RollingContext context, RollingSession session) {
     ///
     /// @param members the members to tick; empty for all
     void start(List<String> members) {
+        start(members, _ -> {});
+    }
+
+    /// Does the same, and lets `preset` change the new wizard's input before it is shown.
+    void start(List<String> members, Consumer<RollingWorkflow.Draft> preset) {
         var shell = context.shell();
         if (session.run.get().filter(run -> !run.hasEnded()).isPresent()
                 || session.foreignMarker().isPresent()) {
@@ -28,17 +34,20 @@ record RunDecisions(RollingContext context, RollingSession session) {
             WizardDialog.open(
                     shell,
                     context.lifetime(),
-                    close ->
-                            new RollingWorkflow(
-                                    context,
-                                    session,
-                                    members,
-                                    () -> {
-                                        close.run();
-                                        session.problems.set(List.of());
-                                        shell.views().show(View.Place.ROLLING);
-                                    }));
+                    close -> {
+                        var wizard =
+                                new RollingWorkflow(
+                                        context, session, members, () -> showStarted(close));
+                        session.draft.ifPresent(preset);
+                        return wizard;
+                    });
         }
+    }
+
+    private void showStarted(Runnable closeWizard) {
+        closeWizard.run();
+        session.problems.set(List.of());
+        context.shell().views().show(View.Place.ROLLING);
     }
 
     void resume() {

@@ -14,6 +14,7 @@ public record View(
     public enum Place {
         MAP,
         MEMBERS,
+        COMPARE,
         INSTANCES,
         IMAGES,
         STORAGE,
@@ -35,6 +36,7 @@ public record View(
         /// Returns the view in whose navigation entry this one is a tab; itself if it has an entry.
         Place parent() {
             return switch (this) {
+                case COMPARE -> MEMBERS;
                 case ACLS -> NETWORKS;
                 case WARNINGS -> HEALTH;
                 case OPERATIONS -> HISTORY;
