@@ -5,7 +5,6 @@ import dev.pileus.base.Subprocess;
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.StandardError;
-import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.preferences.Settings;
 import dev.pileus.desktop.repair.report.LogFileAppender;
@@ -120,11 +119,10 @@ public final class ConsoleMain {
     }
 
     private static void prepareToolkit() {
-        if (Workstation.current() == Workstation.MAC) {
-            // Avoids "Quit java" in the application menu. JavaFX ignores -Xdock:name, and has no
-            // public API for the name.
-            com.sun.glass.ui.Application.GetApplication().setName("Pileus");
-        }
+        // Replaces "java" in the application menu of macOS, and in the window class by which a
+        // Linux
+        // desktop finds the icon. JavaFX ignores -Xdock:name, and has no public API for the name.
+        com.sun.glass.ui.Application.GetApplication().setName("Pileus");
         Look.loadFonts();
     }
 

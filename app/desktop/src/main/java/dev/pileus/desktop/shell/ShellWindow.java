@@ -221,7 +221,8 @@ public final class ShellWindow {
 
         private static Image read(String resource) {
             var url = Objects.requireNonNull(WindowIcons.class.getResource(resource), resource);
-            return new Image(url.toExternalForm(), true);
+            // A stage ignores an icon that is still loading in the background.
+            return new Image(url.toExternalForm());
         }
     }
 }

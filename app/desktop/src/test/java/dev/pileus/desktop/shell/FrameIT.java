@@ -112,6 +112,15 @@ class FrameIT {
     }
 
     @Test
+    void hasItsIconsLoadedWhenItIsShown() {
+        assertThat(
+                        FxThread.ask(() ->
+                                List.copyOf(((Stage) console.scene().getWindow()).getIcons())))
+                .isNotEmpty()
+                .allMatch(icon -> !icon.isBackgroundLoading() && icon.getWidth() >= 16);
+    }
+
+    @Test
     void anEmptySearchBeginsWithTheSelectionAndWhatIsUsedMost() {
         var shell = console.shell();
         SampleActions.in(shell.actions());
