@@ -80,7 +80,7 @@ public final class ClusterStatus {
 
     private static ClusterEntry described(ClusterEntry entry, ClusterImage image) {
         return new ClusterEntry(
-                entry.id(), entry.name(), entry.origin(), detail(image), tone(image.link()));
+                entry.id(), entry.name(), entry.origin(), detail(image), tone(image));
     }
 
     private static Phrase detail(ClusterImage image) {
@@ -90,9 +90,10 @@ public final class ClusterStatus {
                 : Phrase.of("status.cluster", product, image.members().size());
     }
 
-    private static Tone tone(Link link) {
-        return switch (link) {
+    private static Tone tone(ClusterImage image) {
+        return switch (image.link()) {
             case Link.Connecting() -> Tone.NEUTRAL;
+            case Link.Connected _ when Quorum.of(image).state() == Quorum.State.LOST -> Tone.DANGER;
             case Link.Connected connected -> connected.live() ? Tone.OK : Tone.CAUTION;
             case Link.Interrupted _ -> Tone.DANGER;
         };

@@ -41,9 +41,9 @@ final class ClusterMenu {
 
         static Group of(Action action) {
             return switch (action.id()) {
-                case "connect.add", "fleet.show" -> USUAL;
+                case "connect.add", "fleet.show", "connect.mark" -> USUAL;
                 case "cluster.form", "cloud.build", "sandbox.up" -> NEW;
-                case "planfile.open" -> CLUSTER;
+                case "planfile.open", "connect.rename" -> CLUSTER;
                 default -> action.id().startsWith("cluster.") ? CLUSTER : CONNECTIONS;
             };
         }
@@ -53,12 +53,12 @@ final class ClusterMenu {
     private static final List<String> LEADING =
             List.of(
                     "connect.add",
+                    "fleet.show",
                     "cluster.diagnose",
                     "cluster.balance",
                     "planfile.open",
                     "cluster.report",
                     "connect.login",
-                    "connect.mark",
                     "connect.rename",
                     "connect.edit",
                     "cluster.form",

@@ -96,6 +96,7 @@ class ClusterStatusIT {
         console.show(withOneVoterLeft(Reachability.answers(Probe.DIRECT)));
 
         assertThat(console.says("no quorum: 1 of 3 voters answer")).isTrue();
+        assertThat(console.node("#clusterDot").getStyleClass()).contains(Tone.DANGER.styleClass());
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
     }
 
