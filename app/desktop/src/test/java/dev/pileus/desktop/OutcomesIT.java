@@ -7,6 +7,7 @@ import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,6 +55,14 @@ class OutcomesIT {
             window.click("#table-add");
             window.type("#group-name", "gpu");
             incus.client("cluster", "group", "create", "gpu");
+            var shell = window.console().shell();
+            var alerts = new CopyOnWriteArrayList<String>();
+            Desktop.act(() -> {
+                shell.alerts()
+                        .deliverTo(alert ->
+                                alerts.add(shell.messages().get().text(alert.sentences())));
+                shell.alerts().foreground().set(false);
+            });
             window.click("#wizard-next");
 
             window.awaitNotice("The group “gpu” was not created.");
@@ -64,6 +73,8 @@ class OutcomesIT {
             robot.clickOn("Details");
             window.awaitSaid("POST /1.0/cluster/groups · unix:");
             window.photograph("failure-details");
+            window.awaitShown(
+                    "an alert", () -> alerts.toString().contains("“gpu” was not created"));
         }
     }
 }

@@ -58,7 +58,7 @@ public final class Alerts {
 
     /// Raises an alert, unless the window is in the foreground.
     ///
-    /// @param current whether the alert still holds; asked before it is delivered
+    /// @param current whether the alert still holds; asked once, just before it is delivered
     public void raise(Remark remark, BooleanSupplier current) {
         if (foreground.get()) {
             return;

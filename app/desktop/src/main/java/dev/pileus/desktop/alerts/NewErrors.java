@@ -8,29 +8,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Picks the errors that are new from the successive health reports of a cluster. An error is not
-/// new if it was there when the cluster was opened, or if it returns soon after it has gone.
+/// new if it was there when the cluster was opened, or if it returns soon after it was announced.
 public final class NewErrors {
-    /// The time for which an error must have been gone to be new again.
+    /// The time for which an announced error must have been gone to be new again.
     public static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(30);
 
     /// The time after the first reads within which slower sources, such as Ceph, give their first
     /// answer.
     private static final Duration FIRST_ANSWERS = Duration.ofMinutes(1);
 
-    private final Map<Fault, Instant> lastSeen = new HashMap<>();
+    /// The errors of the latest report, and earlier ones whose checks could not run.
+    private final Set<Fault> open = new HashSet<>();
+
+    /// The errors that the user was told of, with the time at which each was last open.
+    private final Map<Fault, Instant> announced = new HashMap<>();
 
     /// The checks whose findings at the time of opening are known.
     private final Set<CheckCode> baselined = EnumSet.noneOf(CheckCode.class);
 
     private Optional<Instant> settledAt = Optional.empty();
-    private Set<Fault> present = Set.of();
+    private Instant now = Instant.EPOCH;
 
     /// Identifies an error across reports.
     ///
@@ -50,35 +54,38 @@ public final class NewErrors {
     ///
     /// @param settled whether the cluster is connected and its first reads have ended
     public List<Finding> accept(HealthReport report, boolean settled) {
-        var now = report.checkedAt();
+        now = report.checkedAt();
         var fresh =
                 report.groups().stream()
                         .flatMap(group -> group.findings().stream())
                         .filter(this::isNew)
                         .toList();
-        present =
-                report.findings(Severity.ERROR).stream().map(Fault::of).collect(Collectors.toSet());
-        lastSeen.replaceAll((fault, seen) -> mayPersist(fault, report) ? now : seen);
-        present.forEach(fault -> lastSeen.put(fault, now));
-        lastSeen.values().removeIf(seen -> seen.plus(FORGOTTEN_AFTER).isBefore(now));
+        open.removeIf(fault -> report.isComplete(fault.code()));
+        report.findings(Severity.ERROR).stream().map(Fault::of).forEach(open::add);
+        announced.replaceAll((fault, seen) -> open.contains(fault) ? now : seen);
+        announced.values().removeIf(seen -> seen.plus(FORGOTTEN_AFTER).isBefore(now));
         extendBaseline(report, settled);
         return fresh;
     }
 
-    /// Returns whether the latest report still has this error.
-    public boolean persists(Finding error) {
-        return present.contains(Fault.of(error));
+    /// Records those of the errors as announced that are still open, and returns whether any is.
+    public boolean announce(List<Finding> errors) {
+        var remaining = errors.stream().map(Fault::of).filter(open::contains).toList();
+        remaining.forEach(fault -> announced.put(fault, now));
+        return !remaining.isEmpty();
+    }
+
+    /// Lets errors be new as soon as they return, since the user may have mended them.
+    public void forgetAnnouncements() {
+        announced.clear();
     }
 
     private boolean isNew(Finding finding) {
+        var fault = Fault.of(finding);
         return finding.severity() == Severity.ERROR
                 && baselined.contains(finding.code())
-                && !lastSeen.containsKey(Fault.of(finding));
-    }
-
-    /// Returns whether an error may be missing from a report only because its check could not run.
-    private static boolean mayPersist(Fault fault, HealthReport report) {
-        return !report.isComplete(fault.code());
+                && !open.contains(fault)
+                && !announced.containsKey(fault);
     }
 
     private void extendBaseline(HealthReport report, boolean settled) {

@@ -32,7 +32,11 @@ final class HealthAlerts {
     private final ObservableValue<ClusterImage> image;
     private final NewErrors errors = new NewErrors();
     private Optional<Phrase> worst = Optional.empty();
-    private Optional<Instant> lastLost = Optional.empty();
+
+    /// When the connection was last seen lost, if the user was told of a loss.
+    private Optional<Instant> announcedLoss = Optional.empty();
+
+    private boolean lossRaised;
     private boolean wasConnected;
 
     private HealthAlerts(Shell shell, ObservableValue<ClusterImage> image) {
@@ -48,6 +52,7 @@ final class HealthAlerts {
         var alerts = new HealthAlerts(shell, image);
         lifetime.atEnd(() -> shell.worstFinding().set(Optional.empty()));
         lifetime.follow(image, _ -> alerts.showTitle());
+        lifetime.follow(shell.alerts().foreground(), _ -> alerts.forgetAnnouncements());
         lifetime.follow(health, alerts::show);
     }
 
@@ -89,25 +94,36 @@ final class HealthAlerts {
         shell.alerts()
                 .raise(
                         new Remark(Tone.DANGER, group.headline(), group.evidence()),
-                        () -> group.findings().stream().anyMatch(errors::persists));
+                        () -> errors.announce(group.findings()));
+    }
+
+    private void forgetAnnouncements() {
+        errors.forgetAnnouncements();
+        announcedLoss = Optional.empty();
     }
 
     private void alertOfLoss(Instant now) {
-        if (!(image.getValue().link() instanceof Link.Interrupted lost)
-                || !wasConnected
-                || lost.since().plus(LASTING_LOSS).isAfter(now)
-                || isPlanned(OwnWork.of(image.getValue()), now)) {
-            return;
-        }
-        if (lastLost.filter(at -> at.plus(NewErrors.FORGOTTEN_AFTER).isAfter(now)).isEmpty()) {
+        announcedLoss = announcedLoss.filter(at -> at.plus(NewErrors.FORGOTTEN_AFTER).isAfter(now));
+        if (!(image.getValue().link() instanceof Link.Interrupted lost)) {
+            lossRaised = false;
+        } else if (announcedLoss.isPresent()) {
+            announcedLoss = Optional.of(now);
+        } else if (wasConnected
+                && !lossRaised
+                && !lost.since().plus(LASTING_LOSS).isAfter(now)
+                && !isPlanned(OwnWork.of(image.getValue()), now)) {
+            lossRaised = true;
             var detail =
                     Phrase.of("shell.alert.lost", lost.since(), LinkTexts.cause(lost.trouble()));
-            shell.alerts()
-                    .raise(
-                            new Remark(Tone.DANGER, LOST, detail),
-                            () -> image.getValue().link() instanceof Link.Interrupted);
+            shell.alerts().raise(new Remark(Tone.DANGER, LOST, detail), () -> announceLoss(now));
         }
-        lastLost = Optional.of(now);
+    }
+
+    /// Records the loss as announced if it lasts, and returns whether it does.
+    private boolean announceLoss(Instant seen) {
+        announcedLoss =
+                Optional.of(seen).filter(_ -> image.getValue().link() instanceof Link.Interrupted);
+        return announcedLoss.isPresent();
     }
 
     /// Returns whether a shutdown, or a rolling maintenance within its time limit, explains an

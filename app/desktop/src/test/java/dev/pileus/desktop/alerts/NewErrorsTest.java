@@ -59,15 +59,35 @@ class NewErrorsTest {
     @Test
     void reportsAFlappingErrorAgainOnlyAfterALongRest() {
         at(0);
-        assertThat(at(1, OFFLINE)).hasSize(1);
+        assertThat(errors.announce(at(1, OFFLINE))).isTrue();
         for (int minute = 10; minute < 100; minute += 20) {
             at(minute);
-            assertThat(errors.persists(OFFLINE)).isFalse();
             assertThat(at(minute + 10, OFFLINE)).isEmpty();
         }
         at(131);
 
         assertThat(at(132, OFFLINE)).containsExactly(OFFLINE);
+    }
+
+    @Test
+    void reportsAnErrorAgainThatWasTooShortToBeAnnounced() {
+        at(0);
+        var brief = at(1, OFFLINE);
+        at(2);
+
+        assertThat(errors.announce(brief)).isFalse();
+        assertThat(at(3, OFFLINE)).containsExactly(OFFLINE);
+    }
+
+    @Test
+    void reportsAnErrorAgainThatTheUserHadMended() {
+        at(0);
+        errors.announce(at(1, OFFLINE));
+        errors.forgetAnnouncements();
+
+        assertThat(at(2, OFFLINE)).isEmpty();
+        at(3);
+        assertThat(at(4, OFFLINE)).containsExactly(OFFLINE);
     }
 
     @Test
@@ -87,7 +107,7 @@ class NewErrorsTest {
 
         assertThat(at(1, silent)).containsExactly(silent);
         assertThat(at(2, OFFLINE)).isEmpty();
-        assertThat(errors.persists(silent)).isTrue();
+        assertThat(errors.announce(List.of(silent))).isTrue();
     }
 
     @Test
