@@ -35,7 +35,6 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -67,7 +66,6 @@ final class PlanDialogController {
     private final PlanDialogHost host;
     private final Lifetime lifetime;
     private final OptionPlanner planner;
-    private final BooleanProperty possible = new SimpleBooleanProperty();
 
     /// Whether the plan has not run, or has failed.
     private final BooleanProperty offers = new SimpleBooleanProperty();
@@ -112,6 +110,7 @@ final class PlanDialogController {
     @FXML private Button run;
 
     private PlanTable rows;
+    private ApprovalControls approval;
     private BriefingPane forecast;
     private BriefingPane findings;
 
@@ -160,15 +159,7 @@ final class PlanDialogController {
         reason.setTextFormatter(
                 new TextFormatter<>(edit ->
                         edit.getControlNewText().length() > Consent.LONGEST_REASON ? null : edit));
-        run.disableProperty()
-                .bind(
-                        possible.not()
-                                .or(offers.not())
-                                .or(planner.pending())
-                                .or(
-                                        acknowledgement
-                                                .visibleProperty()
-                                                .and(acknowledgement.selectedProperty().not())));
+        approval = new ApprovalControls(run, acknowledgement, offers.not().or(planner.pending()));
         save.disableProperty().bind(planner.pending());
         host.shown().ifPresentOrElse(this::show, this::showThatItIsPlanned);
         modes.valueProperty().subscribe(_ -> refresh());
@@ -179,16 +170,7 @@ final class PlanDialogController {
         }
         // Stays while a change runs, since Close would else move aside for a retry.
         Widgets.show(run, offers.get() || runs());
-        FxThread.later(() -> firstFocus().requestFocus());
-    }
-
-    /// Returns the control to focus first; never the button of a destructive change, which Enter
-    /// would trigger.
-    private Node firstFocus() {
-        if (acknowledgement.isVisible()) {
-            return acknowledgement;
-        }
-        return run.isDefaultButton() && run.isVisible() && !run.isDisabled() ? run : cancel;
+        FxThread.later(() -> approval.firstFocus(cancel).requestFocus());
     }
 
     /// Updates the dialog: shows a running or completed change as it is, and otherwise recomputes
@@ -237,7 +219,7 @@ final class PlanDialogController {
         showProgress();
         execution.ifPresent(this::showStatus);
         if (first) {
-            FxThread.later(() -> firstFocus().requestFocus());
+            FxThread.later(() -> approval.firstFocus(cancel).requestFocus());
         }
     }
 
@@ -281,7 +263,7 @@ final class PlanDialogController {
                 reasonRow,
                 execution.isEmpty() && change.claim().filter(WorkClaim::takesReason).isPresent());
         showBriefing(change, sheet);
-        showApproval(
+        approval.show(
                 host.productionQuestion()
                         .map(messages::text)
                         .map(sheet.approval()::confirming)
@@ -358,20 +340,7 @@ final class PlanDialogController {
                         Phrase.of("plan.nothingLeft"),
                         Phrase.of("plan.nothingLeft.detail"));
         forecast.show(Briefing.under(remark, List.of(), List.of()));
-        possible.set(false);
-    }
-
-    private void showApproval(PlanSheet.Approval approval) {
-        run.setText(approval.title());
-        run.getStyleClass().removeAll("accent", "dangerous");
-        run.getStyleClass().add(approval.destructive() ? "dangerous" : "accent");
-        // Enter must not trigger a destructive change.
-        run.setDefaultButton(!approval.destructive());
-        boolean asks = approval.possible() && !approval.acknowledgement().isEmpty();
-        acknowledgement.setText(approval.acknowledgement());
-        acknowledgement.setSelected(false);
-        Widgets.show(acknowledgement, asks);
-        possible.set(approval.possible());
+        approval.withdraw();
     }
 
     private void showStatus(PlanRun running) {
@@ -388,10 +357,13 @@ final class PlanDialogController {
         states.putAll(ended.map(ResultBriefings::states).orElse(status.states()));
         rows.showStates(messages.text("plan.state"), states, messages);
         ended.ifPresent(result -> {
+            if (result.isDone()) {
+                approval.withdraw();
+            }
             run.setText(
                     messages.text(table.getItems().size() > 1 ? "plan.retry" : "plan.retry.only"));
             if (Recheck.suits(result)) {
-                showApproval(
+                approval.show(
                         new PlanSheet.Approval(messages.text("readback.again"), true, false, ""));
             }
             var image = cluster.getValue();
@@ -446,6 +418,8 @@ final class PlanDialogController {
             root.applyCss();
             root.layout();
             FocusScroll.reveal(stepsFold ? table : details);
+        } else {
+            scroll.setVvalue(0);
         }
     }
 

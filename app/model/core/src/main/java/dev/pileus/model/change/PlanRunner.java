@@ -6,6 +6,8 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ReadBack;
+import dev.pileus.model.cluster.work.ConsoleProcess;
+import dev.pileus.model.connections.ClientName;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.WorkEvents;
@@ -36,6 +38,7 @@ public final class PlanRunner {
 
     private final @Nullable ServerApi server;
     private final Supplier<ConnectionMark> mark;
+    private final Supplier<String> client;
     private final WorkEvents events;
     private final Poller.Timer timer;
     private final boolean ofRun;
@@ -48,12 +51,19 @@ public final class PlanRunner {
     ///
     /// @param mark returns the connection's current purpose and read-only flag
     public PlanRunner(ServerApi server, Supplier<ConnectionMark> mark) {
-        this(server, mark, new WorkEvents(), Poller.Timer.SYSTEM, false);
+        this(
+                server,
+                mark,
+                ConsoleProcess.current()::owner,
+                new WorkEvents(),
+                Poller.Timer.SYSTEM,
+                false);
     }
 
     private PlanRunner(
             @Nullable ServerApi server,
             Supplier<ConnectionMark> mark,
+            Supplier<String> client,
             WorkEvents events,
             Poller.Timer timer,
             boolean ofRun) {
@@ -62,6 +72,7 @@ public final class PlanRunner {
         this.events = events;
         this.server = server;
         this.mark = mark;
+        this.client = client;
     }
 
     /// Creates a runner whose failed plans and repairs appear in the cluster's history.
@@ -69,6 +80,7 @@ public final class PlanRunner {
         return new PlanRunner(
                 connection.api(),
                 connection::mark,
+                () -> ClientName.of(connection),
                 connection.workEvents(),
                 Poller.Timer.SYSTEM,
                 false);
@@ -78,17 +90,22 @@ public final class PlanRunner {
     /// has no connection, and so no read-only or production mark.
     public static PlanRunner withoutServer() {
         return new PlanRunner(
-                null, () -> ConnectionMark.NONE, new WorkEvents(), Poller.Timer.SYSTEM, false);
+                null,
+                () -> ConnectionMark.NONE,
+                () -> "",
+                new WorkEvents(),
+                Poller.Timer.SYSTEM,
+                false);
     }
 
     /// Returns a runner for the same connection whose read-back uses another clock.
     public PlanRunner withTimer(Poller.Timer other) {
-        return new PlanRunner(server, mark, events, other, ofRun);
+        return new PlanRunner(server, mark, client, events, other, ofRun);
     }
 
     /// Returns a runner for the steps of the rolling maintenance that locks the cluster.
     public PlanRunner forRollingRun() {
-        return new PlanRunner(server, mark, events, timer, true);
+        return new PlanRunner(server, mark, client, events, timer, true);
     }
 
     /// Returns why a plan would be refused; empty if it would run. Does not block.
@@ -184,7 +201,12 @@ public final class PlanRunner {
         }
         try (var lease =
                 new WorkLease(
-                        server, InstantSource.system(), claim.get(), consent.reason(), ofRun)) {
+                        server,
+                        InstantSource.system(),
+                        claim.get(),
+                        client.get(),
+                        consent.reason(),
+                        ofRun)) {
             var unbegun = acquire(lease, plan, progress);
             if (unbegun.isPresent()) {
                 return unbegun.get();

@@ -60,13 +60,21 @@ final class WorkLease implements AutoCloseable {
     /// Prepares the lease, and asks no server.
     ///
     /// @param ofRun whether the job is a step of the rolling maintenance that locks the cluster
-    WorkLease(ServerApi server, InstantSource time, WorkClaim claim, String reason, boolean ofRun) {
+    WorkLease(
+            ServerApi server,
+            InstantSource time,
+            WorkClaim claim,
+            String client,
+            String reason,
+            boolean ofRun) {
         this.server = server.within(BRIEF);
         this.time = time;
         this.ofRun = ofRun;
         var id = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         var now = time.instant();
-        work = new WorkRecord(id, claim, ConsoleProcess.current(), reason, now, now.plus(TERM));
+        work =
+                new WorkRecord(
+                        id, claim, ConsoleProcess.current(), client, reason, now, now.plus(TERM));
         renewal = new Repeater("work", RENEWAL, Duration.ZERO, this::renew);
     }
 
@@ -122,7 +130,7 @@ final class WorkLease implements AutoCloseable {
 
     /// A client that may not create profiles still heeds the records that it can read.
     private void write() {
-        var description = "Work in progress by " + work.console().owner();
+        var description = "Work in progress by " + work.client();
         written = true;
         try {
             server.profiles()

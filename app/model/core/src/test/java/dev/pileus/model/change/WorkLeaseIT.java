@@ -157,7 +157,7 @@ class WorkLeaseIT {
     }
 
     private static WorkLease lease(ServerApi server, WorkClaim claim) {
-        return new WorkLease(server, InstantSource.system(), claim, "new memory", false);
+        return new WorkLease(server, InstantSource.system(), claim, "anna", "new memory", false);
     }
 
     private static List<WorkRecord> records(ServerApi server) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.cluster.live.Intervals;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -51,6 +52,7 @@ class ConnectorIT {
             var socket = "unix:" + cluster.socket("m1");
             try (var opened = opened(connector.open(resolved(socket)))) {
                 assertThat(opened.server().environment().serverName()).isEqualTo("m1");
+                assertThat(ClientName.of(opened)).isEqualTo(ConsoleProcess.current().owner());
             }
         }
 
@@ -70,6 +72,12 @@ class ConnectorIT {
                     opened(connector.openWithToken(stranger.connection(), "\n " + token))) {
                 assertThat(opened.server().isTrusted()).isTrue();
                 assertThat(opened.connection().pin()).contains(fingerprint);
+                // LXD 5.0 does not tell which of its clients asks.
+                assertThat(ClientName.of(opened))
+                        .isEqualTo(
+                                opened.server().authUserName().isEmpty()
+                                        ? ConsoleProcess.current().owner()
+                                        : "wizard");
             }
             usedTokenIsRefused(stranger.connection(), token);
             opened(connector.open(stranger.connection())).close();

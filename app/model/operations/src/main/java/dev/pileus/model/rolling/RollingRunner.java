@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.connections.ClientName;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
@@ -67,7 +68,11 @@ public final class RollingRunner implements RollingControl {
         var store = RunStore.of(directory, connection);
         var cluster = new ApiClusterAccess(connection, directory, time, watched);
         return new RollingRunner(
-                store, cluster, ShellJobs.along(connection.route()), time, RunMarker::thisUser);
+                store,
+                cluster,
+                ShellJobs.along(connection.route()),
+                time,
+                () -> ClientName.of(connection));
     }
 
     /// Returns the newest state; empty before [#load] or [#start], and if there is no run.

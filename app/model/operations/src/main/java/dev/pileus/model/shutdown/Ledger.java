@@ -56,7 +56,13 @@ record Ledger(ServerApi server, ShutdownNote note) {
         }
         var reason = job.reason().isEmpty() ? earlier.reason() : job.reason();
         return new WorkRecord(
-                job.id(), job.claim(), job.console(), reason, earlier.since(), job.until());
+                job.id(),
+                job.claim(),
+                job.console(),
+                job.client(),
+                reason,
+                earlier.since(),
+                job.until());
     }
 
     /// Writes a change and reads it back, since the record is the only memory of what ran. Uses

@@ -11,6 +11,7 @@ import dev.pileus.api.Product;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClientName;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
@@ -291,7 +292,7 @@ class RollingIT {
             start(runner, byHand("m2", hosts));
 
             assertThatThrownBy(() -> other.start(earlier, false))
-                    .hasMessageContaining(RunMarker.thisUser());
+                    .hasMessageContaining(ClientName.of(connection));
             assertThat(other.plan(earlier.request()).obstacles())
                     .contains(other.marker().orElseThrow().remark());
             var access =

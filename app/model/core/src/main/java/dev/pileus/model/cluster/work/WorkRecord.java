@@ -24,12 +24,14 @@ import tools.jackson.core.JacksonException;
 /// default project: unlike a shared key, that cannot be overwritten by another console, and it can
 /// be written while a member is down.
 ///
+/// @param client the name by which colleagues know the console
 /// @param reason what the user has given; may be empty
 /// @param until the deadline, which the console postpones as long as it works
 public record WorkRecord(
         String id,
         WorkClaim claim,
         ConsoleProcess console,
+        String client,
         String reason,
         Instant since,
         Instant until) {
@@ -45,7 +47,19 @@ public record WorkRecord(
     private static final Set<String> RUNNING = ConcurrentHashMap.newKeySet();
 
     public WorkRecord {
-        Stream.of(id, claim, console, reason, since, until).forEach(Objects::requireNonNull);
+        Stream.of(id, claim, console, client, reason, since, until)
+                .forEach(Objects::requireNonNull);
+    }
+
+    /// Creates the record of a console that is known by its account and computer.
+    public WorkRecord(
+            String id,
+            WorkClaim claim,
+            ConsoleProcess console,
+            String reason,
+            Instant since,
+            Instant until) {
+        this(id, claim, console, console.owner(), reason, since, until);
     }
 
     /// Returns whether a profile's name is that of a record.
@@ -97,11 +111,11 @@ public record WorkRecord(
     }
 
     public WorkRecord postponed(Instant deadline) {
-        return new WorkRecord(id, claim, console, reason, since, deadline);
+        return new WorkRecord(id, claim, console, client, reason, since, deadline);
     }
 
     public WorkRecord about(WorkClaim other) {
-        return new WorkRecord(id, other, console, reason, since, until);
+        return new WorkRecord(id, other, console, client, reason, since, until);
     }
 
     /// Notes whether this process is running the job.
@@ -161,8 +175,7 @@ public record WorkRecord(
         if (claim.kind() == WorkClaim.Kind.UNKNOWN) {
             return Phrase.of("work.by.unknown");
         }
-        return Phrase.of(
-                reason.isEmpty() ? "work.by" : "work.by.reason", console.owner(), since, reason);
+        return Phrase.of(reason.isEmpty() ? "work.by" : "work.by.reason", client, since, reason);
     }
 
     /// Returns the obstacle of a plan that would interfere with the job.

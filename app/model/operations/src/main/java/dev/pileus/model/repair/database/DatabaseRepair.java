@@ -57,10 +57,7 @@ public record DatabaseRepair(
 
     @Override
     public List<Object> arguments() {
-        var purpose = new ArrayList<Phrase>(List.of(Phrase.of("repair.survivor.purpose", name())));
-        diagnosis.alternative().map(Remark::headline).ifPresent(purpose::addFirst);
-        return List.of(
-                name(), commands().stateDirectory() + "/" + copy, new Phrase.Joined(" ", purpose));
+        return List.of(name(), commands().stateDirectory() + "/" + copy);
     }
 
     @Override
@@ -190,13 +187,13 @@ public record DatabaseRepair(
         }
         survivors.startByHand().ifPresent(start -> tasks.add(new Remark(Tone.CAUTION, start)));
         tasks.add(RepairSteps.aftermath(lostMembers()));
-        markLost(server).ifPresent(unmarked -> tasks.add(new Remark(Tone.CAUTION, unmarked)));
         if (commands().stopsInstances()) {
             tasks.add(Remark.caution("repair.runAgain", RepairSteps.names(survivors.reached())));
         }
         var remarks = new ArrayList<>(tasks);
         var left = Phrase.of("repair.survivor.left", tasks.size());
         remarks.addFirst(new Remark(Tone.CAUTION, text("done"), left));
+        markLost(server).ifPresent(unmarked -> remarks.add(new Remark(Tone.NEUTRAL, unmarked)));
         remarks.add(new Remark(Tone.NEUTRAL, text("backup")));
         return new Outcome(true, remarks, outcome.states(), outcome.followUp());
     }

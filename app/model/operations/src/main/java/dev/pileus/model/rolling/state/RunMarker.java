@@ -6,8 +6,6 @@ import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
@@ -17,7 +15,7 @@ import java.util.Optional;
 /// project, since every server refuses a second profile of the same name.
 ///
 /// @param run the id of the run
-/// @param holder the user and the computer of the console that has started it
+/// @param holder the name of the client that has started it
 /// @param since the start of the run; empty if the profile does not say
 public record RunMarker(String run, String holder, Optional<Instant> since) {
     /// The name of the profile that serves as the lock.
@@ -64,15 +62,5 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
                 since.map(start -> Phrase.of("rollingrun.marker.held.since", holder, start))
                         .orElseGet(() -> Phrase.of("rollingrun.marker.held", holder)),
                 Phrase.of("rollingrun.marker.held.detail"));
-    }
-
-    /// Returns the local user and host name as `user@computer`.
-    public static String thisUser() {
-        var user = System.getProperty("user.name", "?");
-        try {
-            return user + "@" + InetAddress.getLocalHost().getHostName();
-        } catch (IOException nameless) {
-            return user;
-        }
     }
 }

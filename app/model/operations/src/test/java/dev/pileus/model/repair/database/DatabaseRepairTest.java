@@ -249,7 +249,7 @@ class DatabaseRepairTest {
         assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
         assertThat(outcome.summary().in(ENGLISH))
                 .isEqualTo(
-                        "The database works again. Never start a lost member. 4 things are left to do.");
+                        "The database works again. Never start a lost member. 3 things are left to do.");
         assertThat(host.read("calls")).contains("waitready");
         assertThat(said(outcome))
                 .contains(

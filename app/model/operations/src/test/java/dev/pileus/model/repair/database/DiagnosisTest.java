@@ -11,6 +11,7 @@ import static dev.pileus.model.repair.database.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.Trouble.Unreachable.Cause;
@@ -136,14 +137,12 @@ class DiagnosisTest {
         var diagnosis = lost(new Probes(ALL, Map.of(), Set.of("m1", "m3", "m4")), "m1", ROLES);
         var plan = new DatabaseRepair(diagnosis, "copy");
 
-        assertThat(
-                        List.of(
-                                diagnosis.verdict().headline(),
-                                plan.text("subtitle"),
-                                plan.cautions().getFirst().headline()))
+        assertThat(List.of(diagnosis.verdict().headline(), plan.cautions().getFirst().headline()))
                 .map(ENGLISH::text)
                 .allMatch(
                         text -> text.startsWith("Try to bring m3 back first: its host responds."));
+        assertThat(ENGLISH.text(Briefings.of(plan, diagnosis.image()).headline()))
+                .contains("Try to bring m3 back first");
         assertThat(diagnosis.suggestion()).isEqualTo(new Recipe.Wait());
         assertThat(SurvivorAdvice.of(diagnosis).remark("m1").headline().in(ENGLISH))
                 .isEqualTo("Best usable copy so far: m1");
