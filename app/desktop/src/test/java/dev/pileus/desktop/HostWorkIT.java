@@ -185,7 +185,7 @@ class HostWorkIT {
         window.photograph("repair-all-inspected");
         window.click("#repair-survivor");
         window.click("#wizard-next");
-        window.awaitSaid("3 members are interrupted");
+        window.awaitSaid("3 daemons restart");
         window.photographInAllLooks("repair-all-plan");
         window.click("#plan-acknowledgement");
         window.click("#plan-run");

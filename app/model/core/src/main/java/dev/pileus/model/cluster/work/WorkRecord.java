@@ -24,7 +24,7 @@ import tools.jackson.core.JacksonException;
 /// default project: unlike a shared key, that cannot be overwritten by another console, and it can
 /// be written while a member is down.
 ///
-/// @param client the name by which colleagues know the console
+/// @param client the name by which colleagues know the console; optional in the stored form
 /// @param reason what the user has given; may be empty
 /// @param until the deadline, which the console postpones as long as it works
 public record WorkRecord(
@@ -47,8 +47,8 @@ public record WorkRecord(
     private static final Set<String> RUNNING = ConcurrentHashMap.newKeySet();
 
     public WorkRecord {
-        Stream.of(id, claim, console, client, reason, since, until)
-                .forEach(Objects::requireNonNull);
+        Stream.of(id, claim, console, reason, since, until).forEach(Objects::requireNonNull);
+        client = Objects.requireNonNullElse(client, console.owner());
     }
 
     /// Creates the record of a console that is known by its account and computer.
