@@ -16,6 +16,7 @@ import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -80,6 +81,7 @@ class CompareIT {
         assertThat(compare(site, 0, ""))
                 .contains("The 2 members are equal.", "need access to the hosts");
         assertThat(rows(site, 0)).isEmpty();
+        assertThat(check(site)).isEmpty();
         assertThat(compare(site, 0, " --equal"))
                 .contains("MTU of the parent of lan 1500", "Running kernel");
 
@@ -87,6 +89,8 @@ class CompareIT {
         site.client("config set core.metrics_address=127.0.0.1:9100 --target m1");
         assertThat(rows(site, 0))
                 .containsExactly("scheduler [\"m2\"]", "key:core.metrics_address [\"m2\"]");
+
+        assertThat(check(site)).isEmpty();
 
         ip(site, "m2", "link set uplink-m2 mtu 1400");
         ip(site, "m2", "link set br0 mtu 1300");
@@ -98,6 +102,9 @@ class CompareIT {
                         "! bridge_mtu:br0 [\"m2\"]");
         assertThat(compare(site, 1, ""))
                 .contains("3 differences matter.", "! MTU of the parent of lan 1500 1400");
+
+        assertThat(check(site))
+                .containsExactly("parent_mtu:lan", "bridge_state:br0", "bridge_mtu:br0");
 
         ip(site, "m2", "link delete uplink-m2");
         assertThat(compare(site, 1, "")).contains("! State of the parent of lan up missing");
@@ -132,6 +139,20 @@ class CompareIT {
         assertThat(document.path("status").asInt()).isEqualTo(status);
         assertThat(document.path("not_compared")).isEmpty();
         return document.path("rows").valueStream().map(CompareIT::line).toList();
+    }
+
+    /// Returns the subjects of the findings about differences, and "unchecked" for a gap.
+    private static List<String> check(JoinSite site) {
+        var result =
+                InProcessCommand.in(site.home().resolve("pileus"))
+                        .run("check", "--connect", site.socket("m1"), "--format", "json");
+        var report = Json.mapper().readTree(result.out());
+        return Stream.concat(
+                        report.path("findings").valueStream(),
+                        report.path("unchecked").valueStream())
+                .filter(entry -> entry.path("code").asString().equals("MEMBERS_DIFFER"))
+                .map(entry -> entry.path("subject").asString("unchecked"))
+                .toList();
     }
 
     private static String line(JsonNode row) {

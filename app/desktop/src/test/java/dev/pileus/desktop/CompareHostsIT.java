@@ -81,6 +81,7 @@ class CompareHostsIT {
             showsTheDifferences(window);
             assertThat(sh(hosts.host("srv-d"), APT_FILES)).isEqualTo(files);
             leadsToRollingRuns(window);
+            showsTheFindings(window);
         }
     }
 
@@ -171,6 +172,17 @@ class CompareHostsIT {
         assertThat(ticked(window)).containsExactly("srv-c", "srv-d");
         assertThat(FxThread.ask(((RadioButton) window.node("#rolling-job-reboot"))::isSelected))
                 .isTrue();
+    }
+
+    private static void showsTheFindings(LiveConsole window) {
+        Desktop.act(window.console().shell()::closeDialog);
+        window.click("#nav-health");
+        window.click("#health-again");
+        window.awaitSaid("srv-d differs: MTU of the parent of lan");
+        window.photograph("compare-health");
+        window.click("#nav-map");
+        window.awaitSaid("srv-c differs: ID range of root");
+        window.photograph("compare-map");
     }
 
     private static List<String> ticked(LiveConsole window) {

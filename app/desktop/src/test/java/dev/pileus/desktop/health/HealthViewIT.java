@@ -18,6 +18,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.compare.MemberTraits;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
@@ -95,7 +96,8 @@ class HealthViewIT {
                             Optional.of(Map.of("qemu", "10.0")),
                             Optional.of("AuthenticAMD"),
                             Optional.empty(),
-                            Map.of()));
+                            Map.of(),
+                            Optional.of(MemberTraits.NONE)));
         }
         var report =
                 HealthChecks.evaluate(

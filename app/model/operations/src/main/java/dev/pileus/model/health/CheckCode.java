@@ -41,7 +41,8 @@ public enum CheckCode {
     UNFINISHED_MOVE,
     OPEN_WORK,
     STOPPED_ITSELF,
-    ROLE_INACTIVE;
+    ROLE_INACTIVE,
+    MEMBERS_DIFFER;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {

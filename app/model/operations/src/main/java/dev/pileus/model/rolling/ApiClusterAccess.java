@@ -35,6 +35,7 @@ import dev.pileus.model.connections.WorkEvents;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
+import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.instances.mover.Settlement;
@@ -101,7 +102,10 @@ final class ApiClusterAccess implements ClusterAccess {
                     EarlierSilence.addTo(read, watched.get())
                             .withObservation(HostStatements.read(hosts.file()));
             var ceph = CephSurvey.take(cephServices, image, time);
-            return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
+            var members =
+                    HealthSurvey.takeWithoutNetworks(api, image, HealthChecks.MEMBER_TIMEOUT, time);
+            var report = HealthChecks.evaluate(image, members.with(ceph), time.instant());
+            return RunSurvey.of(image, report).with(ceph);
         } catch (InterruptedException closed) {
             throw RunContext.cancelled();
         }

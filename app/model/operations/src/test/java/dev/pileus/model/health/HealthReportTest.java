@@ -26,7 +26,7 @@ class HealthReportTest {
         var report = cluster.with(scene -> scene.running("m1", "web")).report();
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
-        assertThat(said(report.tally())).isEqualTo("27 checks passed · 10 do not apply");
+        assertThat(said(report.tally())).isEqualTo("28 checks passed · 10 do not apply");
     }
 
     @Test

@@ -15,13 +15,14 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.compare.DaemonTraits;
+import dev.pileus.model.compare.MemberTraits;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.health.survey.MemberFacts;
-import dev.pileus.model.health.survey.Surveyor;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -104,12 +105,13 @@ public final class HealthScene {
             String version, String qemu, String vendor, int secondsAhead, PoolUsage usage) {
         return new MemberFacts(
                 Optional.of(version),
-                Surveyor.drivers("lxc | qemu", "6.0.4 | " + qemu),
+                DaemonTraits.drivers("lxc | qemu", "6.0.4 | " + qemu),
                 Optional.of(vendor),
                 Optional.of(
                         MemberFacts.ClockOffset.of(
                                 NOW, NOW.plusSeconds(secondsAhead), NOW.plusMillis(20))),
-                Map.of("default", usage));
+                Map.of("default", usage),
+                Optional.of(MemberTraits.NONE));
     }
 
     public HealthScene with(Consumer<Scene> change) {

@@ -23,7 +23,7 @@ class RecordedFaultsTest {
     }
 
     /// The exceptions read services of the hosts, the console's files or its own keys, not Incus.
-    /// The last has an integration test of its own.
+    /// The last two have integration tests of their own.
     @Test
     void everyCheckOfIncusHasARecordedFault() {
         var provoked =
@@ -46,7 +46,8 @@ class RecordedFaultsTest {
                         CheckCode.UNFINISHED_MOVE,
                         CheckCode.OPEN_WORK,
                         CheckCode.STOPPED_ITSELF,
-                        CheckCode.ROLE_INACTIVE);
+                        CheckCode.ROLE_INACTIVE,
+                        CheckCode.MEMBERS_DIFFER);
     }
 
     @Test

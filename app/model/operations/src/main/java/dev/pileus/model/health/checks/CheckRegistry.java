@@ -46,6 +46,7 @@ final class CheckRegistry {
             case APART -> new ApartCheck();
             case STOPPED_ITSELF -> new StoppedItselfCheck();
             case ROLE_INACTIVE -> new RoleInactiveCheck();
+            case MEMBERS_DIFFER -> new MembersDifferCheck();
         };
     }
 }

@@ -43,10 +43,22 @@ public record HealthSurvey(
     public static HealthSurvey take(
             ServerApi api, ClusterImage image, Duration timeout, InstantSource time)
             throws InterruptedException {
+        return take(new Surveyor(api, timeout, time), image);
+    }
+
+    /// Does the same without the requests about each member's networks, which yield no error. For a
+    /// caller that polls.
+    public static HealthSurvey takeWithoutNetworks(
+            ServerApi api, ClusterImage image, Duration timeout, InstantSource time)
+            throws InterruptedException {
+        return take(new Surveyor(api, timeout, time, 0), image);
+    }
+
+    private static HealthSurvey take(Surveyor surveyor, ClusterImage image)
+            throws InterruptedException {
         if (!(image.link() instanceof Link.Connected) || !image.isRead()) {
             return NONE;
         }
-        var surveyor = new Surveyor(api, timeout, time);
         return new HealthSurvey(surveyor.members(image, subjects(image)), surveyor.backups(image));
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.model.health.survey;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.compare.MemberTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,7 +21,7 @@ public final class IncrementalSurvey {
     /// How long a successful answer is kept before the member is queried again.
     static final Duration AGE = Duration.ofMinutes(5);
 
-    /// How long after a failed query the member is queried again.
+    /// How long after a failed query, or an interface that was not up, the member is queried again.
     static final Duration RETRY = Duration.ofSeconds(30);
 
     private final Source source;
@@ -74,7 +75,10 @@ public final class IncrementalSurvey {
             round.forEach(members::remove);
             members.putAll(answers);
             for (var name : round) {
-                boolean told = answers.getOrDefault(name, MemberFacts.NONE).version().isPresent();
+                var facts = answers.getOrDefault(name, MemberFacts.NONE);
+                boolean told =
+                        facts.version().isPresent()
+                                && facts.traits().filter(MemberTraits::isUnsettled).isEmpty();
                 askedMembers.put(
                         name, new Asked(state(image, name, shared), now.plus(told ? AGE : RETRY)));
             }
@@ -91,6 +95,9 @@ public final class IncrementalSurvey {
                 image.server().environment().serverVersion(),
                 image.definitions().pools().stream()
                         .map(pool -> pool.name() + " " + pool.status())
+                        .toList(),
+                image.definitions().networks().stream()
+                        .map(network -> List.of(network.name(), network.status(), network.config()))
                         .toList(),
                 image.instances().stream().anyMatch(Instance::isVirtualMachine));
     }

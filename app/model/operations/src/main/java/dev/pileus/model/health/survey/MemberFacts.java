@@ -1,6 +1,7 @@
 package dev.pileus.model.health.survey;
 
 import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.model.compare.MemberTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -14,12 +15,14 @@ import java.util.Optional;
 /// @param drivers the version of each instance driver, such as `lxc` and `qemu`
 /// @param cpuVendor asked only in clusters that have virtual machines
 /// @param pools space and inodes, of the pools that could be read
+/// @param traits the software, keys and networks, in which the members are compared
 public record MemberFacts(
         Optional<String> version,
         Optional<Map<String, String>> drivers,
         Optional<String> cpuVendor,
         Optional<ClockOffset> clock,
-        Map<String, PoolUsage> pools) {
+        Map<String, PoolUsage> pools,
+        Optional<MemberTraits> traits) {
     /// The facts of a member that has refused or failed every request.
     public static final MemberFacts NONE =
             new MemberFacts(
@@ -27,7 +30,8 @@ public record MemberFacts(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Map.of());
+                    Map.of(),
+                    Optional.empty());
 
     public MemberFacts {
         pools = Map.copyOf(pools);

@@ -15,13 +15,14 @@ import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.MemberReport;
 import dev.pileus.model.cluster.ParallelReads;
 import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.compare.DaemonTraits;
+import dev.pileus.model.compare.NetworkTraits;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,11 +36,20 @@ public final class Surveyor implements IncrementalSurvey.Source {
     private static final Logger LOG = LoggerFactory.getLogger(Surveyor.class);
     private static final int AT_ONCE = 8;
 
+    /// The most networks times members whose interfaces are compared.
+    private static final int NETWORK_BUDGET = 2000;
+
     private final ServerApi cluster;
     private final Duration timeout;
     private final InstantSource time;
+    private final int networkBudget;
 
     public Surveyor(ServerApi cluster, Duration timeout, InstantSource time) {
+        this(cluster, timeout, time, NETWORK_BUDGET);
+    }
+
+    Surveyor(ServerApi cluster, Duration timeout, InstantSource time, int networkBudget) {
+        this.networkBudget = networkBudget;
         this.cluster = cluster;
         this.timeout = timeout;
         this.time = time;
@@ -52,16 +62,19 @@ public final class Surveyor implements IncrementalSurvey.Source {
                 .within(new Timeouts(timeout, timeout, timeout));
     }
 
-    /// Reads the version, drivers, CPU vendor, clock offset and pool usage of the named members,
-    /// except those known to be unreachable.
+    /// Reads the version, drivers, CPU vendor, clock offset, pool usage and traits of the named
+    /// members, except those known to be unreachable.
     @Override
     public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names)
             throws InterruptedException {
         var facts = new ConcurrentHashMap<String, MemberFacts>();
         boolean hasMachines = image.instances().stream().anyMatch(Instance::isVirtualMachine);
         var asked = names.stream().filter(name -> !hasFailed(image, name)).toList();
+        var networks = new NetworkTraits(image, networkBudget);
         ParallelReads.forEach(
-                asked, AT_ONCE, name -> facts.put(name, member(image, name, hasMachines)));
+                asked,
+                AT_ONCE,
+                name -> facts.put(name, member(image, name, hasMachines, networks)));
         return facts;
     }
 
@@ -69,7 +82,8 @@ public final class Surveyor implements IncrementalSurvey.Source {
         return image.member(member).filter(one -> one.reachability().hasFailed()).isPresent();
     }
 
-    private MemberFacts member(ClusterImage image, String name, boolean hasMachines) {
+    private MemberFacts member(
+            ClusterImage image, String name, boolean hasMachines, NetworkTraits networks) {
         var asked = time.instant();
         var dated = attempt(() -> api().server().getDated(name));
         var answered = time.instant();
@@ -85,26 +99,13 @@ public final class Surveyor implements IncrementalSurvey.Source {
                 environment
                         .map(Server.ServerEnvironment::serverVersion)
                         .filter(one -> !one.isEmpty()),
-                environment.flatMap(one -> drivers(one.driver(), one.driverVersion())),
+                environment.flatMap(one -> DaemonTraits.drivers(one.driver(), one.driverVersion())),
                 hasMachines ? vendor(image, name) : Optional.empty(),
                 dated.flatMap(ServerCalls.Dated::date)
                         .map(date -> MemberFacts.ClockOffset.of(asked, date, answered)),
-                pools(image, name));
-    }
-
-    /// Maps each instance driver to its version, given lists such as `lxc | qemu` and `6.0.4 |
-    /// 10.0.2`; empty if they do not match.
-    public static Optional<Map<String, String>> drivers(String names, String versions) {
-        var keys = names.split(" \\| ", -1);
-        var values = versions.split(" \\| ", -1);
-        if (versions.isEmpty() || keys.length != values.length) {
-            return Optional.empty();
-        }
-        var drivers = new TreeMap<String, String>();
-        for (int index = 0; index < keys.length; index++) {
-            drivers.put(keys[index], values[index]);
-        }
-        return Optional.of(drivers);
+                pools(image, name),
+                dated.map(answer ->
+                        DaemonTraits.of(answer.server(), image).and(networks.read(api(), name))));
     }
 
     private Optional<String> vendor(ClusterImage image, String member) {
