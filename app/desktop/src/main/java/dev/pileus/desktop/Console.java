@@ -42,14 +42,19 @@ import java.time.Clock;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
+import javafx.util.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Wires the console's features together by hand; the composition root.
 final class Console {
+    /// The longest time for which the window shows nothing but the map, while its members are read.
+    private static final Duration MAP_ALONE = Duration.seconds(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
     private final CommandLineOptions options;
@@ -192,6 +197,7 @@ final class Console {
         first.ifPresent(start -> {
             if (start instanceof Startup.Start.Connected(var connection, var remote)) {
                 show(connection, connections.entryOf(connection), remote);
+                drawMapFirst();
             }
         });
         if (options.captures()) {
@@ -219,6 +225,16 @@ final class Console {
         });
         current.filter(_ -> options.captures())
                 .ifPresent(shown -> new CaptureRun(options, this, shown, window.stage()).start());
+    }
+
+    /// Leaves out what surrounds the map until its members are drawn, which shortens the start.
+    private void drawMapFirst() {
+        var surrounded = shell.views().surrounded();
+        surrounded.set(false);
+        cluster.afterFirstMap(() -> surrounded.set(true), lifetime);
+        var limit = new PauseTransition(MAP_ALONE);
+        limit.setOnFinished(_ -> surrounded.set(true));
+        FxThread.afterFrame(limit::play);
     }
 
     private void furnish(Clock clock) {

@@ -5,7 +5,6 @@ import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.activity.ActivityFeed;
 import dev.pileus.desktop.activity.Cancelling;
 import dev.pileus.desktop.backup.BackupsView;
-import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.change.PlanService;
@@ -65,7 +64,6 @@ import dev.pileus.desktop.settings.placement.ScriptletEditor;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shutdown.ShutdownActions;
 import dev.pileus.model.change.Sources;
-import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.Intervals;
 import dev.pileus.model.cluster.live.LiveCluster;
@@ -253,7 +251,7 @@ final class OpenCluster implements AutoCloseable {
                 services.time(),
                 live::observe,
                 rolling::propose);
-        readRestWhenShown();
+        shown.afterFirstMap(live::readRest, lifetime);
     }
 
     /// Raises an alert for a change that has failed, or has stopped to ask the user.
@@ -262,18 +260,6 @@ final class OpenCluster implements AutoCloseable {
                 .filter(outcome -> !outcome.isDone())
                 .ifPresent(
                         outcome -> shell.alerts().raise(outcome.remarks().getFirst(), () -> true));
-    }
-
-    private void readRestWhenShown() {
-        var first = lifetime.child();
-        first.follow(
-                shown.image(),
-                image -> {
-                    if (!(image.link() instanceof Link.Connecting)) {
-                        first.close();
-                        FxThread.later(live::readRest);
-                    }
-                });
     }
 
     /// Starts recording the cluster's history once the cluster has been loaded completely.

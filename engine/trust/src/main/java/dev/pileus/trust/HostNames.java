@@ -44,7 +44,9 @@ public final class HostNames {
     }
 
     private static String name(String host) {
-        var name = IDN.toASCII(host).toLowerCase(Locale.ROOT);
+        // Skips IDN for ASCII, since it is slow for the addresses of a thousand members.
+        var ascii = NAME.matcher(host).matches() ? host : IDN.toASCII(host);
+        var name = ascii.toLowerCase(Locale.ROOT);
         require(!name.isEmpty() && name.length() <= LONGEST_NAME && NAME.matcher(name).matches());
         if (!NUMBERS.matcher(name).matches()) {
             return name;

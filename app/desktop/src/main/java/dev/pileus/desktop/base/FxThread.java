@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 
 /// The only access to the JavaFX application thread (the FX thread). All work for that thread is
@@ -63,6 +64,23 @@ public final class FxThread {
     /// Queues a task for the FX thread, even if called on it.
     public static void later(Runnable task) {
         Platform.runLater(task);
+    }
+
+    /// Runs a task once the next frame has been laid out and handed to the renderer. FX thread
+    /// only.
+    public static void afterFrame(Runnable task) {
+        new AnimationTimer() {
+            private boolean begun;
+
+            @Override
+            public void handle(long now) {
+                if (begun) {
+                    stop();
+                    task.run();
+                }
+                begun = true;
+            }
+        }.start();
     }
 
     /// Computes a value on the FX thread and blocks for the result; rethrows its runtime exception.

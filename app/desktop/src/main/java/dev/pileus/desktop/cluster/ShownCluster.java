@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.model.join.ExpectedMembers;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.HashSet;
@@ -73,6 +74,24 @@ public final class ShownCluster {
 
     public ShownHosts hosts() {
         return hosts;
+    }
+
+    /// Runs a task after the first frame that shows the members, or why they cannot be read, unless
+    /// `connection` has ended by then. FX thread only.
+    public void afterFirstMap(Runnable task, Lifetime connection) {
+        var waiting = connection.child();
+        waiting.follow(
+                image,
+                now -> {
+                    if (!(now.link() instanceof Link.Connecting)) {
+                        waiting.close();
+                        FxThread.afterFrame(() -> {
+                            if (!connection.hasEnded()) {
+                                task.run();
+                            }
+                        });
+                    }
+                });
     }
 
     /// Publishes a new cluster state to the window; may be called from any thread.

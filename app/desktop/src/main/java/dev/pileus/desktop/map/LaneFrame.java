@@ -3,7 +3,6 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.theme.Widgets;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
 import javafx.scene.transform.Scale;
 
@@ -35,7 +34,6 @@ final class LaneFrame extends Pane {
     private final String name;
     private final Label title;
     private final Label summary = new Label();
-    private final Tooltip impact = Widgets.tooltip("");
     private final Scale magnification = new Scale();
     private String usual = "";
 
@@ -61,8 +59,9 @@ final class LaneFrame extends Pane {
         boolean silent = lane.silent() > 0;
         title.setText(silent ? "▲ " + name : name);
         pseudoClassStateChanged(SILENT, silent);
-        impact.setOnShowing(_ -> impact.setText(facts.impact(lane)));
-        title.setTooltip(lane.impact().isPresent() ? impact : null);
+        title.setOnMouseEntered(_ ->
+                title.setTooltip(
+                        lane.impact().map(_ -> Widgets.tooltip(facts.impact(lane))).orElse(null)));
         var bounds = lane.bounds();
         resizeRelocate(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), height);
         requestLayout();

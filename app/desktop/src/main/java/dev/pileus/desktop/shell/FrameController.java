@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleDoubleProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
@@ -21,6 +21,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -70,7 +71,7 @@ final class FrameController {
         lifetime.follow(shell.views().shown(), this::show);
         followPage();
         fill(inspector, shell.inspector());
-        fill(activity, shell.activity());
+        fill(activity, shell.views().surrounded().flatMap(this::activityIf));
         lifetime.follow(shell.inspectorOpen(), _ -> showInspector());
         lifetime.follow(shell.inspectorNeeded(), _ -> showInspector());
         lifetime.follow(shell.selection().entity(), _ -> showInspector());
@@ -85,6 +86,10 @@ final class FrameController {
                 notices.neededHeight(),
                 height -> FxThread.later(() -> bottom.reserve(height.doubleValue())));
         shell.noticeBoard().holdWhile(() -> notices.isHover() || shell.dialog().get().isPresent());
+    }
+
+    private ObservableValue<Optional<Content>> activityIf(boolean surrounded) {
+        return shell.activity().map(content -> content.filter(_ -> surrounded));
     }
 
     /// Shows an open page instead of the view.
@@ -108,7 +113,9 @@ final class FrameController {
     /// Attaches the top bar and the navigation list, and shows the welcome page while no cluster is
     /// open.
     void furnish(Node topBar, Node navigation) {
-        root.setTop(topBar);
+        var empty = Widgets.styled(new Region(), "top-bar");
+        empty.setMinHeight(topBar.minHeight(-1));
+        lifetime.follow(shell.views().surrounded(), drawn -> root.setTop(drawn ? topBar : empty));
         body.getChildren().addFirst(navigation);
         var page = new StackPane();
         var welcome =
@@ -184,7 +191,7 @@ final class FrameController {
                 wanted, fresh -> fresh.content().open(messages, lifetime.child()));
     }
 
-    private void fill(Pane place, ObjectProperty<Optional<Content>> content) {
+    private void fill(Pane place, ObservableValue<Optional<Content>> content) {
         var tenant = new ContentSlot(messages, lifetime, place.getChildren());
         lifetime.follow(content, tenant::change);
     }

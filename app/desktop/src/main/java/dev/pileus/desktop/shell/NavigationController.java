@@ -1,11 +1,13 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -27,6 +29,7 @@ final class NavigationController {
     private final Messages messages;
     private final Lifetime lifetime;
     private Lifetime drawn;
+    private List<View> listed = List.of();
 
     @FXML private VBox root;
 
@@ -39,13 +42,27 @@ final class NavigationController {
 
     @FXML
     void initialize() {
-        lifetime.follow(views.all(), this::draw);
+        lifetime.follow(views.surrounded(), _ -> draw());
+        lifetime.follow(views.all(), this::drawSoon);
+    }
+
+    /// Draws once for all the views that a cluster adds or removes together.
+    private void drawSoon() {
+        FxThread.later(() -> {
+            if (!lifetime.hasEnded() && !listed.equals(views.all())) {
+                draw();
+            }
+        });
     }
 
     private void draw() {
         drawn.close();
         drawn = lifetime.child();
         root.getChildren().clear();
+        listed = List.copyOf(views.all());
+        if (!views.surrounded().get()) {
+            return;
+        }
         boolean above = false;
         for (var view : views.entries()) {
             if (above && view.place().belowTheLine()) {

@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -23,6 +25,7 @@ public final class Views {
     private final ObservableList<View> readOnly = FXCollections.unmodifiableObservableList(all);
     private final ReadOnlyObjectWrapper<Optional<View>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final BooleanProperty surrounded = new SimpleBooleanProperty(true);
     private View.Place wanted = View.Place.MAP;
 
     private final ReadOnlyObjectWrapper<Optional<EntityPage>> page =
@@ -34,6 +37,12 @@ public final class Views {
     /// @param tab the ID of the selected tab; any other value selects the first
     public record EntityPage(
             Subject subject, View.Place home, StringProperty tab, Content content) {}
+
+    /// Returns whether the top bar, the navigation and the activity pane are drawn around the view.
+    /// Until they are, their places stay empty.
+    public BooleanProperty surrounded() {
+        return surrounded;
+    }
 
     /// Adds a view until `owner` ends. It is shown at once if it is the first one, or if it was
     /// requested before it was added.

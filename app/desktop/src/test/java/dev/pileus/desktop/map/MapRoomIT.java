@@ -19,6 +19,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -182,6 +183,31 @@ class MapRoomIT {
                                 null));
             });
         }
+    }
+
+    @Test
+    void theFirstMapIsLaidOutBeforeItsSurroundingsAndStaysInPlace() {
+        var surrounded = console.shell().views().surrounded();
+        var firstMap = new CompletableFuture<Boolean>();
+        Desktop.act(() -> {
+            surrounded.set(false);
+            console.cluster().clear();
+            console.cluster()
+                    .afterFirstMap(() -> firstMap.complete(console.shows("#card-node6")), lifetime);
+        });
+        console.photograph("room-reading");
+        assertThat(firstMap).isNotDone();
+
+        console.show(SampleCluster.image());
+        assertThat(firstMap).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
+        console.photograph("room-first");
+        assertThat(List.of("#nav-members", "#search")).noneMatch(console::shows);
+        var card = bounds("#card-node6");
+
+        Desktop.act(() -> surrounded.set(true));
+        Desktop.settle();
+        assertThat(List.of("#nav-members", "#search")).allMatch(console::shows);
+        assertThat(bounds("#card-node6")).isEqualTo(card);
     }
 
     @Test
