@@ -8,6 +8,7 @@ import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.health.FindingGroup;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.watch.HealthState;
 import dev.pileus.model.text.Phrase;
@@ -63,7 +64,8 @@ final class HealthAlerts {
             boolean connected = image.getValue().link() instanceof Link.Connected;
             wasConnected |= connected;
             alertOfLoss(report.checkedAt());
-            FindingGroup.of(errors.accept(report, settled && connected)).forEach(this::alert);
+            FindingGroup.of(errors.accept(report, settled && connected))
+                    .forEach(group -> alert(group, report));
         }
         showTitle();
     }
@@ -90,10 +92,12 @@ final class HealthAlerts {
         }
     }
 
-    private void alert(FindingGroup group) {
+    private void alert(FindingGroup group, HealthReport report) {
+        var evidence =
+                group.isSingle() ? report.causes().evidence(group.first()) : group.evidence();
         shell.alerts()
                 .raise(
-                        new Remark(Tone.DANGER, group.headline(), group.evidence()),
+                        new Remark(Tone.DANGER, group.headline(), evidence),
                         () -> errors.announce(group.findings()));
     }
 
