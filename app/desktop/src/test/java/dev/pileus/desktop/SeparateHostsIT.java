@@ -12,6 +12,7 @@ import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.health.checks.HealthChecks;
@@ -187,9 +188,8 @@ class SeparateHostsIT {
             hosts.host("srv-c").powerOff();
             try (var _ = new OutageWatch(window, "srv-b", "srv-c")) {
                 window.awaitSaid("Nothing can be changed: srv-b, srv-c are down");
-                // A crowded top bar shows the pill's brief form.
                 waiting("the lost quorum")
-                        .until(() -> window.says("Quorum lost") || window.says("Lost · 1 of 3"));
+                        .until(() -> Quorum.of(window.image()).state() == Quorum.State.LOST);
                 window.run("cluster.repair");
                 window.choose("#repair-member", "srv-a");
                 window.click("#repair-way-ssh");
