@@ -8,7 +8,7 @@ import javafx.scene.control.Label;
 /// The lines on a member's card that replace its load: what is wrong, or its duty in the database.
 final class CardCondition {
     private final Label headline = Widgets.label("", "member-condition");
-    private final Label message = Widgets.label("", "member-message");
+    private final Label message = Widgets.label("", "member-message", "excerpt");
 
     CardCondition() {
         nodes().forEach(label -> label.setWrapText(true));
@@ -25,6 +25,10 @@ final class CardCondition {
         headline.setText(duty.isEmpty() ? texts.condition(card) : texts.answering(card));
         ToneStyle.paint(headline, card.presence().tone());
         message.setText(duty.isEmpty() ? texts.message(card) : duty);
+        if (card.presence().finding().isPresent() && message.getTooltip() == null) {
+            message.setTooltip(Widgets.tooltip(""));
+            message.getTooltip().textProperty().bind(message.textProperty());
+        }
     }
 
     void setVisible(boolean visible, boolean withMessage) {

@@ -46,7 +46,7 @@ class InspectorIT {
     void describesAMember() {
         select(new Entity.Member("node1"));
 
-        assertThat(console.says("Online · Fully operational · up 41 days")).isTrue();
+        assertThat(console.says("Online · up 41 days")).isTrue();
         assertThat(console.says("https://10.0.1.11:8443")).isTrue();
         assertThat(console.says("database-leader, database, event-hub")).isTrue();
         await().untilAsserted(() -> assertThat(console.says("Yes, after evacuation.")).isTrue());

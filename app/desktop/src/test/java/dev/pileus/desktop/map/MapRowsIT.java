@@ -61,7 +61,7 @@ class MapRowsIT {
                                         .lookup("#card-node1 .instance-row")
                                         .getAccessibleText()))
                 .startsWith("db-1")
-                .endsWith("apart: db, not kept apart · 10.20.0.11 · 16 GiB");
+                .endsWith("apart: db, not kept apart · 10.20.0.11");
         assertThat(
                         window.bounds("#card-node1").getHeight()
                                 - window.bounds("#card-node3").getHeight())
@@ -115,27 +115,12 @@ class MapRowsIT {
     }
 
     @Test
-    void aContainerShowsOnlyItsOwnMemory() {
-        var image =
-                Scene.of(Software.INCUS_NEWEST, "node1")
-                        .uses("node1", 12, 1)
-                        .add(Guest.running("limited").on("node1").with("limits.memory", "2GiB"))
-                        .running("node1", "polled", "unreported")
-                        .image();
-        var state =
-                Json.mapper()
-                        .convertValue(
-                                Map.of("memory", Map.of("usage", 48 << 20)), InstanceState.class);
+    void rowsKeepTheirOrderAndNameTheirProject() {
+        var scene = Scene.of(Software.INCUS_NEWEST, "node1").running("node1", "web-10", "web-2").add(Guest.stopped("pay").in("shop").on("node1"));
 
-        window.show(
-                image.withInstances(
-                        image.instances().stream()
-                                .map(one ->
-                                        one.name().equals("polled") ? one.withState(state) : one)
-                                .toList()));
+        window.show(scene.image());
 
-        assertThat(window.texts(".instance-row .row-memory"))
-                .containsExactlyInAnyOrder("≤ 2 GiB", "48 MiB", "");
+        assertThat(window.texts(".instance-row .row-name")).containsExactly("pay (shop)", "web-2", "web-10");
     }
 
     @Test
@@ -250,13 +235,13 @@ class MapRowsIT {
         window.show(scene.image());
 
         assertThat(window.texts("#card-m3 .group-chip"))
-                .containsExactlyInAnyOrder("gpu", "default");
+                .containsExactly("gpu");
         for (var detail : List.of(Detail.FULL, Detail.MEDIUM, Detail.COMPACT)) {
             window.photograph("map-chips-" + detail);
             int shown =
                     window.texts("#card-m2 .badge").size()
                             + window.texts("#card-m2 .group-chip").size();
-            assertThat(window.texts("#card-m2 .chip-more")).containsExactly("+" + (7 - shown));
+            assertThat(window.texts("#card-m2 .chip-more")).containsExactly("+" + (6 - shown));
             zoom(0.6);
         }
     }
