@@ -15,19 +15,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Measures the idle CPU use, the memory and the request rates of three members right after they
-/// have formed a cluster. Idling, reads and each number of writers get a new cluster, one at a
-/// time.
+/// Measures the idle CPU use, the memory and the request rates of three members: right after they
+/// have formed a cluster, and after minutes of load. For the former, idling, reads and each number
+/// of writers get a new cluster, one at a time.
 ///
-/// @param period how long each cluster is under load
-record Rates(Results results, PrintWriter out, Duration period) {
+/// @param period how long each rate is measured
+/// @param warmUp how long the load lasts that precedes the later figures
+record Rates(Results results, PrintWriter out, Duration period, Duration warmUp) {
     static final String READS = "GET /1.0, 1 client";
     static final String PARALLEL_READS = "GET /1.0, 8 clients";
     static final String IDLE = "idle member, of a core";
     static final String FIRST_IDLE = "idle member of a new cluster, of a core";
 
+    private static final String WARM = "after load: ";
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 8;
+    private static final Work GET = (connection, _) -> connection.send("GET", "/1.0", "") == 200;
 
     /// How often the read benchmark alternates between one client and eight. The single client
     /// visits each member twice.
@@ -41,8 +44,27 @@ record Rates(Results results, PrintWriter out, Duration period) {
         }
         writes(product);
         try (var cluster = product.cluster(MEMBERS)) {
-            reads(product.title(), cluster);
-            idle(product.title(), cluster);
+            reads("", product.title(), cluster);
+            idle("", product.title(), cluster);
+        }
+        warm(product);
+    }
+
+    /// Measures one cluster after it has served reads and writes in turn, as a daemon that has run
+    /// for weeks has.
+    void warm(MeasuredProduct product) {
+        try (var cluster = product.cluster(MEMBERS)) {
+            var mix = new WriteMix(cluster);
+            var slice = warmUp.dividedBy(2L * TURNS);
+            for (var turn = 0; turn < TURNS; turn++) {
+                load(cluster, turn, CLIENTS, slice, GET);
+                load(cluster, turn, CLIENTS, slice, mix::write);
+            }
+            for (var clients : List.of(1, CLIENTS)) {
+                writes(WARM, product.title(), cluster, mix.withNewLog(), clients);
+            }
+            reads(WARM, product.title(), cluster);
+            idle(WARM, product.title(), cluster);
         }
     }
 
@@ -50,14 +72,13 @@ record Rates(Results results, PrintWriter out, Duration period) {
     void writes(MeasuredProduct product) {
         for (var clients : List.of(1, CLIENTS)) {
             try (var cluster = product.cluster(MEMBERS)) {
-                writes(product.title(), cluster, clients);
+                writes("", product.title(), cluster, new WriteMix(cluster), clients);
             }
         }
     }
 
-    private void writes(String title, RealCluster cluster, int clients) {
-        var figure = clients == 1 ? "mixed writes, 1 client" : "mixed writes, 8 clients";
-        var mix = new WriteMix(cluster);
+    private void writes(String stage, String title, RealCluster cluster, WriteMix mix, int clients) {
+        var figure = stage + (clients == 1 ? "mixed writes, 1 client" : "mixed writes, 8 clients");
         var before = processorSeconds(cluster);
         var load = Load.NONE;
         for (var turn = 0; turn < MEMBERS; turn++) {
@@ -79,24 +100,23 @@ record Rates(Results results, PrintWriter out, Duration period) {
         mix.log().firstError().ifPresent(text -> out.println("The first error: " + text));
     }
 
-    private void reads(String title, RealCluster cluster) {
-        Work get = (connection, _) -> connection.send("GET", "/1.0", "") == 200;
+    private void reads(String stage, String title, RealCluster cluster) {
         var slice = period.dividedBy(2L * TURNS);
         var one = Load.NONE;
         var many = Load.NONE;
         for (var turn = 0; turn < TURNS; turn++) {
-            one = one.plus(load(cluster, turn, 1, slice, get));
-            many = many.plus(load(cluster, turn, CLIENTS, slice, get));
+            one = one.plus(load(cluster, turn, 1, slice, GET));
+            many = many.plus(load(cluster, turn, CLIENTS, slice, GET));
         }
-        results.add(READS, title, Unit.PER_SECOND, one.perSecond());
-        results.add(PARALLEL_READS, title, Unit.PER_SECOND, many.perSecond());
+        results.add(stage + READS, title, Unit.PER_SECOND, one.perSecond());
+        results.add(stage + PARALLEL_READS, title, Unit.PER_SECOND, many.perSecond());
         report("GET /1.0", one.plus(many));
     }
 
-    private void idle(String title, RealCluster cluster) {
+    private void idle(String stage, String title, RealCluster cluster) {
         Retry.pause(period.dividedBy(6));
-        results.add(IDLE, title, Unit.PERCENT, idlePercent(cluster, period.dividedBy(2)));
-        results.add("memory after the reads", title, Unit.MEGABYTES, megabytes(cluster));
+        results.add(stage + IDLE, title, Unit.PERCENT, idlePercent(cluster, period.dividedBy(2)));
+        results.add(stage + "memory after the reads", title, Unit.MEGABYTES, megabytes(cluster));
     }
 
     private static double megabytes(RealCluster cluster) {

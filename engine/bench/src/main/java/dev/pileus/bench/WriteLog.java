@@ -61,13 +61,13 @@ final class WriteLog {
     }
 
     /// Returns whether an object may hold the value in the end: no confirmed write began after the
-    /// write of that value had ended.
+    /// write of that value had ended. An object without a confirmed write may hold an older one.
     ///
     /// @param value empty if the object has none
     boolean canBeLast(String path, String value) {
         var confirmed =
                 with(Outcome.CONFIRMED).stream().filter(one -> one.path().equals(path)).toList();
-        return (value.isEmpty() && confirmed.isEmpty())
+        return confirmed.isEmpty()
                 || writes.stream()
                         .filter(write -> write.path().equals(path) && write.value().equals(value))
                         .filter(write -> write.outcome() != Outcome.CONFLICT)

@@ -1,5 +1,6 @@
 package dev.pileus.bench;
 
+import java.util.UUID;
 import dev.pileus.api.Json;
 import dev.pileus.bench.WriteLog.Outcome;
 import dev.pileus.bench.WriteLog.Write;
@@ -54,6 +55,16 @@ final class WriteMix {
         pathsByKind = List.of(profiles, instances, paths.toList());
     }
 
+    private WriteMix(RealCluster cluster, List<List<String>> pathsByKind) {
+        this.cluster = cluster;
+        this.pathsByKind = pathsByKind;
+    }
+
+    /// Returns a mix on the same objects whose log is empty.
+    WriteMix withNewLog() {
+        return new WriteMix(cluster, pathsByKind);
+    }
+
     WriteLog log() {
         return log;
     }
@@ -61,12 +72,13 @@ final class WriteMix {
     /// Makes the next write of a client's sequence, and returns whether the server confirmed it.
     /// Starts again with the `GET` after a conflict.
     ///
-    /// @param sequence the client's seeded source of objects and values
+    /// @param sequence the client's seeded source of objects
     boolean write(SocketRequests connection, Random sequence) throws IOException {
         var paths = pathsByKind.get(sequence.nextInt(pathsByKind.size()));
         var path = paths.get(sequence.nextInt(paths.size()));
         var conditional = sequence.nextBoolean();
-        var value = Long.toHexString(sequence.nextLong());
+        // A sequence may be used twice on one cluster, and a server need not store an equal value.
+        var value = UUID.randomUUID().toString();
         Outcome outcome;
         do {
             var began = System.nanoTime();
