@@ -1,10 +1,13 @@
 package dev.pileus.tooling;
 
 import dev.pileus.base.Retry;
+import dev.pileus.model.connections.ConnectionBook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,9 +59,19 @@ public final class ConsoleBenchMain implements Callable<Integer> {
             int status =
                     workspace.runTool(
                             "RecordedDay", configuration.toString(), noHistory ? "off" : "on");
-            return status != 0
-                    ? status
-                    : workspace.runTool("Measurement", "--connect=large", "--size=1440x900");
+            if (status != 0) {
+                return status;
+            }
+            var url =
+                    ConnectionBook.in(configuration)
+                            .connections()
+                            .getFirst()
+                            .endpoints()
+                            .getFirst();
+            var options = new ArrayList<>(List.of("--connect=large", "--size=1440x900"));
+            StockListing.millis(folder.resolve("incus"), url.toString())
+                    .ifPresent(millis -> options.addFirst(Measurement.LISTING + millis));
+            return workspace.runTool("Measurement", options.toArray(String[]::new));
         }
     }
 

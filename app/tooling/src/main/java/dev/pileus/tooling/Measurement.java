@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.animation.AnimationTimer;
 import javafx.beans.value.ObservableValue;
 import javafx.event.Event;
@@ -35,8 +36,11 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.ScrollEvent;
 
 /// Prints performance figures for `./pileus bench console`: the time to the first map, the CPU time
-/// per frame during interaction, memory use, and the steps of the time slider.
+/// per frame during interaction, memory use, the drop of a member, and the steps of the time
+/// slider.
 public final class Measurement {
+    static final String LISTING = "--listing=";
+
     private static final int FRAMES = 120;
 
     /// The number of warm-up frames, which are not measured since they include class loading and
@@ -59,23 +63,35 @@ public final class Measurement {
     private final Consumer<String> failed;
     private final Deque<Phase> phases = new ArrayDeque<>();
 
-    private Measurement(ConsoleDriver.Session session, boolean standIn) {
+    private Measurement(ConsoleDriver.Session session, boolean standIn, OptionalDouble listing) {
         this.shell = session.shell();
         this.image = session.image();
         this.refresh = session.refresh();
         this.scene = session.scene();
         this.standIn = standIn;
-        this.lastStep = standIn ? new SliderSteps(session)::run : session.finished();
+        this.lastStep =
+                standIn
+                        ? new DropTime(session, listing, new SliderSteps(session)::run)::start
+                        : session.finished();
         this.failed = session.failed();
     }
 
     /// Starts the console and runs the benchmark.
     ///
-    /// Usage: `Measurement [--any-cluster] CONSOLE_OPTION...`. The option leaves out what needs the
-    /// benchmark's stand-in server: the slider, which needs a gapless history; the reload, which
-    /// shows only by a changed number of instances; and phases for which the cluster is too small.
+    /// Usage: `Measurement [--any-cluster | --listing=MILLISECONDS] CONSOLE_OPTION...`. The second
+    /// option is the stock client's time for [DropTime]. The first leaves out what needs the
+    /// benchmark's stand-in server: the drop; the slider, which needs a gapless history; the
+    /// reload, which shows only by a changed number of instances; and phases for which the cluster
+    /// is too small.
     public static void main(String[] arguments) {
         boolean standIn = arguments.length == 0 || !arguments[0].equals("--any-cluster");
+        var listing =
+                Stream.of(arguments)
+                        .limit(1)
+                        .filter(first -> first.startsWith(LISTING))
+                        .mapToDouble(first -> Double.parseDouble(first.substring(LISTING.length())))
+                        .findFirst();
+        int own = standIn && listing.isEmpty() ? 0 : 1;
         var driver =
                 new ConsoleDriver() {
                     @Override
@@ -85,10 +101,10 @@ public final class Measurement {
 
                     @Override
                     public void loaded(Session session) {
-                        new Measurement(session, standIn).start();
+                        new Measurement(session, standIn, listing).start();
                     }
                 };
-        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, standIn ? 0 : 1, arguments.length));
+        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, own, arguments.length));
     }
 
     /// A simulated user interaction that lasts many frames.

@@ -46,13 +46,19 @@ public final class BenchMain implements Runnable {
     @Option(names = "--starts", description = "only starts of members and clusters")
     private boolean starts;
 
-    @Option(names = "--rates", description = "only rates and idle CPU use, in the first minute and after load")
+    @Option(
+            names = "--rates",
+            description = "only rates and idle CPU use, in the first minute and after load")
     private boolean rates;
 
     @Option(names = "--warm", description = "only the figures of --rates after load")
     private boolean warm;
 
-    @Option(names = "--load-minutes", paramLabel = "N", defaultValue = "5", description = "how long that load lasts (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--load-minutes",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "how long that load lasts (default: ${DEFAULT-VALUE})")
     private int loadMinutes;
 
     @Option(names = "--writes", description = "only the mixed writes of --rates")
@@ -161,11 +167,20 @@ public final class BenchMain implements Runnable {
             return;
         }
         var everything =
-                !starts && !rates && !warm && !writes && !btrfs && !moves && !restarts && !evacuations;
+                !starts
+                        && !rates
+                        && !warm
+                        && !writes
+                        && !btrfs
+                        && !moves
+                        && !restarts
+                        && !evacuations;
         if (everything || starts) {
             repeat("Starts", new Starts(results)::measure, out);
         }
-        var load = new Rates(results, out, Duration.ofSeconds(seconds), Duration.ofMinutes(loadMinutes));
+        var load =
+                new Rates(
+                        results, out, Duration.ofSeconds(seconds), Duration.ofMinutes(loadMinutes));
         if (everything || rates) {
             repeat("Rates", load::measure, out);
         }

@@ -8,9 +8,9 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.Retry;
-import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
+import dev.pileus.trust.ServerCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -98,7 +99,8 @@ public final class LargeCluster {
             throws IOException, GeneralSecurityException, InterruptedException {
 
         var identity =
-                new ClientCertificates(InstantSource.system(), new SecureRandom()).create("large");
+                new ServerCertificates(InstantSource.system(), new SecureRandom())
+                        .create(List.of("large"), Set.of("127.0.0.1"));
         var server =
                 HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var cluster =
@@ -199,7 +201,7 @@ public final class LargeCluster {
                 "config",
                 Map.of("cluster.https_address", "127.0.0.1:8443"),
                 "api_extensions",
-                List.of(),
+                List.of("instances", "api_filtering"),
                 "environment",
                 Map.of(
                         "server", "incus",

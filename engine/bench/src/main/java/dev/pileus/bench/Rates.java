@@ -77,7 +77,8 @@ record Rates(Results results, PrintWriter out, Duration period, Duration warmUp)
         }
     }
 
-    private void writes(String stage, String title, RealCluster cluster, WriteMix mix, int clients) {
+    private void writes(
+            String stage, String title, RealCluster cluster, WriteMix mix, int clients) {
         var figure = stage + (clients == 1 ? "mixed writes, 1 client" : "mixed writes, 8 clients");
         var before = processorSeconds(cluster);
         var load = Load.NONE;

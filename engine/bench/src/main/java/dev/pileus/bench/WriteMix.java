@@ -1,6 +1,5 @@
 package dev.pileus.bench;
 
-import java.util.UUID;
 import dev.pileus.api.Json;
 import dev.pileus.bench.WriteLog.Outcome;
 import dev.pileus.bench.WriteLog.Write;
@@ -10,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

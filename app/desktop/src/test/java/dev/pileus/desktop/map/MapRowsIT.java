@@ -3,8 +3,6 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.pileus.api.InstanceState;
-import dev.pileus.api.Json;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.actions.Action;
@@ -20,7 +18,6 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.event.Event;
@@ -116,11 +113,15 @@ class MapRowsIT {
 
     @Test
     void rowsKeepTheirOrderAndNameTheirProject() {
-        var scene = Scene.of(Software.INCUS_NEWEST, "node1").running("node1", "web-10", "web-2").add(Guest.stopped("pay").in("shop").on("node1"));
+        var scene =
+                Scene.of(Software.INCUS_NEWEST, "node1")
+                        .running("node1", "web-10", "web-2")
+                        .add(Guest.stopped("pay").in("shop").on("node1"));
 
         window.show(scene.image());
 
-        assertThat(window.texts(".instance-row .row-name")).containsExactly("pay (shop)", "web-2", "web-10");
+        assertThat(window.texts(".instance-row .row-name"))
+                .containsExactly("pay (shop)", "web-2", "web-10");
     }
 
     @Test
@@ -234,8 +235,7 @@ class MapRowsIT {
         List.of("m1", "m2", "m3").forEach(name -> scene.member(name, "failure_domain", name));
         window.show(scene.image());
 
-        assertThat(window.texts("#card-m3 .group-chip"))
-                .containsExactly("gpu");
+        assertThat(window.texts("#card-m3 .group-chip")).containsExactly("gpu");
         for (var detail : List.of(Detail.FULL, Detail.MEDIUM, Detail.COMPACT)) {
             window.photograph("map-chips-" + detail);
             int shown =

@@ -93,7 +93,13 @@ class UnaskedStopWatchIT {
             cluster.client("stop", "asked");
             cluster.client("stop", "--force", "forced");
             cluster.client("restart", "restarted");
-            cluster.client("exec", "rebooted", "--", "sh", "-c", "setsid sh -c 'sleep 1; reboot -f' <&- >&- 2>&- &");
+            cluster.client(
+                    "exec",
+                    "rebooted",
+                    "--",
+                    "sh",
+                    "-c",
+                    "setsid sh -c 'sleep 1; reboot -f' <&- >&- 2>&- &");
             cluster.client("cluster", "evacuate", "--force", "m3");
             crash(cluster, "mail");
             await().atMost(PATIENCE)
