@@ -108,7 +108,7 @@ final class CompareCommand extends ConsoleCommand {
         }
         var notes = new ArrayList<Phrase>();
         comparison.gaps().forEach(gap -> notes.add(gap.reason()));
-        comparison.upToDate().ifPresent(notes::add);
+        notes.addAll(comparison.updateNotes());
         if (access.equals(HostAccess.BY_HAND) && !comparison.members().isEmpty()) {
             notes.add(
                     new Phrase.Joined(

@@ -36,6 +36,30 @@ class CompareIT {
         }
     }
 
+    /// Incus 7 stops the networks of an evacuated member, and a physical parent is down or absent
+    /// depending on the instances.
+    @Test
+    @RealIncus
+    void whatTheDaemonDoesToInterfacesIsNoDifference() {
+        try (var cluster = IncusCluster.start(OPTIONS)) {
+            var site = new JoinSite(cluster, home);
+            createNetworks(site);
+            ip(site, "m1", "link add card up type veth peer name far");
+            ip(site, "m2", "link add card type veth peer name far");
+            site.createNetwork("direct", "--type=physical parent=card", "--type=physical");
+            assertThat(rows(site, 0)).isEmpty();
+
+            cluster.launch("router", "m1", "--network", "direct");
+            assertThat(rows(site, 0)).isEmpty();
+
+            site.client("cluster evacuate m2 --force");
+            assertThat(rows(site, 0)).isEmpty();
+            assertThat(check(site)).isEmpty();
+            site.client("cluster restore m2 --force");
+            assertThat(rows(site, 0)).isEmpty();
+        }
+    }
+
     @Test
     @RealIncus6
     void onIncus6() {
@@ -78,6 +102,7 @@ class CompareIT {
 
     private static void compares(JoinSite site) {
         createNetworks(site);
+        site.cluster().launch("web", "m1", "--network", "br0");
         assertThat(compare(site, 0, ""))
                 .contains("The 2 members are equal.", "need access to the hosts");
         assertThat(rows(site, 0)).isEmpty();
@@ -92,6 +117,7 @@ class CompareIT {
 
         assertThat(check(site)).isEmpty();
 
+        site.client("delete --force web");
         ip(site, "m2", "link set uplink-m2 mtu 1400");
         ip(site, "m2", "link set br0 mtu 1300");
         ip(site, "m1", "link set br0 down");

@@ -250,6 +250,7 @@ final class OpenCluster implements AutoCloseable {
                 services.book().directory(),
                 services.time(),
                 live::observe,
+                health::checkAgain,
                 rolling::propose);
         shown.afterFirstMap(live::readRest, lifetime);
     }

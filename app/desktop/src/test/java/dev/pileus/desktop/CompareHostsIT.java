@@ -177,7 +177,6 @@ class CompareHostsIT {
     private static void showsTheFindings(LiveConsole window) {
         Desktop.act(window.console().shell()::closeDialog);
         window.click("#nav-health");
-        window.click("#health-again");
         window.awaitSaid("srv-d differs: MTU of the parent of lan");
         window.photograph("compare-health");
         window.click("#nav-map");

@@ -119,7 +119,7 @@ final class ComparePage {
                             new ComparisonGrid(comparison.columns(), messages)
                                     .of(rows, row -> link(row, comparison)));
         }
-        comparison.upToDate().ifPresent(note -> addNote(note, "quiet-text"));
+        comparison.updateNotes().forEach(note -> addNote(note, "quiet-text"));
         if (!result.hasHostAccess()) {
             body.getChildren()
                     .add(

@@ -5,6 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.compare.Comparison;
+import dev.pileus.model.compare.ComparisonRow;
 import dev.pileus.model.compare.HostReadings;
 import dev.pileus.model.compare.MemberAnswers;
 import dev.pileus.model.hosts.HostSettings;
@@ -37,6 +38,8 @@ final class CompareSession {
     private final Supplier<SavedHosts> hosts;
     private final InstantSource time;
     private final Consumer<Record> observations;
+    private final Runnable checkHealth;
+    private List<ComparisonRow> mattering = List.of();
     private Lifetime reading;
     private boolean visible;
     private Instant outdatedAt = Instant.MIN;
@@ -50,11 +53,14 @@ final class CompareSession {
     /// Creates a session that asks nothing yet.
     ///
     /// @param hosts never called on the FX thread
+    /// @param checkHealth runs when other differences matter than before
     CompareSession(
             ClusterContext context,
             Supplier<SavedHosts> hosts,
             InstantSource time,
-            Consumer<Record> observations) {
+            Consumer<Record> observations,
+            Runnable checkHealth) {
+        this.checkHealth = checkHealth;
         this.context = context;
         this.hosts = hosts;
         this.time = time;
@@ -136,6 +142,11 @@ final class CompareSession {
         result.set(Optional.of(complete));
         progress.set(Optional.empty());
         observations.accept(complete.comparison().hosts());
+        var rows = complete.comparison().rows(ComparisonRow.Weight.MATTERS);
+        if (!rows.equals(mattering)) {
+            mattering = rows;
+            checkHealth.run();
+        }
     }
 
     private void fail(Throwable failure) {

@@ -21,19 +21,22 @@ public final class CompareWiring {
     ///
     /// @param directory the console's configuration directory, which holds the host access
     /// @param observations adds a value to the live image
+    /// @param checkHealth has the health checks ask the members again, which they rarely do
     /// @param rolling opens the wizard of a rolling maintenance
     public static void offer(
             ClusterContext context,
             Path directory,
             InstantSource time,
             Consumer<Record> observations,
+            Runnable checkHealth,
             Consumer<PendingWork> rolling) {
         var session =
                 new CompareSession(
                         context,
                         () -> new SavedHosts(context.connection(), directory),
                         time,
-                        observations);
+                        observations,
+                        checkHealth);
         var shell = context.shell();
         var view =
                 new View(

@@ -2,6 +2,7 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -27,6 +28,7 @@ import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
@@ -113,10 +115,19 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
                         .spare(),
                 MemberColumns.storage(),
                 Column.<Row>of("url", row -> row.member().url()).spare(),
-                Column.word(
-                        "message",
-                        row -> States.message(row.image()),
-                        row -> row.member().message()));
+                Column.word("message", MemberTable::message, row -> row.member().message()));
+    }
+
+    /// Leaves out the message of a member that is online and answers, which says no more than that.
+    private static Phrase message(Row row) {
+        return row.image().answers() && row.image().condition() == MemberStatus.ONLINE
+                ? Phrase.verbatim("")
+                : States.message(row.image());
+    }
+
+    @Override
+    public Set<String> hiddenWhileBlank() {
+        return Set.of("message", "load", "uptime");
     }
 
     /// Does not sort a table that has answers only in sight, since that would change what is.

@@ -148,17 +148,29 @@ public record Comparison(
         return hosts.byMember().values().stream().anyMatch(HostTraits::updatesDaemon);
     }
 
-    /// Says that no update is pending, with the age of the evidence; empty if one is, or unknown.
-    public Optional<Phrase> upToDate() {
-        return rows(Weight.EQUAL).stream()
-                .filter(row -> row.trait().kind() == Kind.UPDATES)
-                .findFirst()
-                .map(row ->
-                        Phrase.of(
-                                "compare.upToDate",
-                                row.values().size(),
-                                DifferenceRules.listAge(
-                                        hosts, List.copyOf(row.values().keySet()))));
+    /// Says what no row shows about updates: that none is pending, with the age of the evidence,
+    /// and on which hosts they are unknown.
+    public List<Phrase> updateNotes() {
+        var notes = new ArrayList<Phrase>();
+        var read = members.stream().filter(hosts.byMember()::containsKey).toList();
+        var listed =
+                read.stream()
+                        .filter(member ->
+                                hosts.of(member).value(new Trait(Kind.UPDATES)).isPresent())
+                        .toList();
+        if (!listed.isEmpty() && pending(Kind.UPDATES).isEmpty()) {
+            notes.add(
+                    Phrase.of(
+                            "compare.upToDate",
+                            listed.size(),
+                            DifferenceRules.listAge(hosts, listed)));
+        }
+        var unlisted = new ArrayList<>(read);
+        unlisted.removeAll(Set.copyOf(listed));
+        if (!unlisted.isEmpty()) {
+            notes.add(Phrase.of("compare.noLists", DifferenceRules.names(unlisted)));
+        }
+        return notes;
     }
 
     /// Returns the result in one line.
@@ -172,7 +184,7 @@ public record Comparison(
         } else {
             sentences.add(
                     Phrase.of(
-                            gaps.isEmpty() ? "compare.summary.equal" : "compare.summary.equalSoFar",
+                            isComplete() ? "compare.summary.equal" : "compare.summary.equalSoFar",
                             members.size()));
         }
         for (var kind : List.of(Kind.REBOOT, Kind.UPDATES)) {
@@ -183,5 +195,10 @@ public record Comparison(
         boolean settled = gaps.isEmpty() && sentences.size() == 1;
         var tone = matter > 0 ? Tone.CAUTION : settled ? Tone.OK : Tone.NEUTRAL;
         return new Remark(tone, new Phrase.Joined(" ", sentences));
+    }
+
+    private boolean isComplete() {
+        return gaps.isEmpty()
+                && rows.stream().allMatch(row -> row.values().size() == members.size());
     }
 }

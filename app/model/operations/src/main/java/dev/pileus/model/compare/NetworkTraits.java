@@ -6,13 +6,16 @@ import dev.pileus.api.Project;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
+import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.compare.Trait.Kind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +25,15 @@ public final class NetworkTraits {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkTraits.class);
     private static final Set<String> TYPES = Set.of("bridge", "macvlan", "physical", "sriov");
 
+    /// The types whose parent may be down until an instance starts on it.
+    private static final Set<String> UP_ON_DEMAND = Set.of("physical", "sriov");
+
     private final ClusterImage image;
+    private final Set<String> uplinks;
+
+    /// The members that need the uplinks of OVN; on the others, a parent may be a placeholder.
+    private final Set<String> gateways;
+
     private final List<Network> networks;
     private final int omitted;
 
@@ -31,6 +42,11 @@ public final class NetworkTraits {
     /// @param budget the most networks times members; each takes one or two requests
     public NetworkTraits(ClusterImage image, int budget) {
         this.image = image;
+        uplinks = OvnStates.byUplink(image).keySet();
+        gateways =
+                OvnStates.chassis(image, Map.of()).stream()
+                        .map(MemberImage::name)
+                        .collect(Collectors.toSet());
         var all =
                 image.definitions().networks().stream()
                         .filter(network -> TYPES.contains(network.type()))
@@ -77,6 +93,10 @@ public final class NetworkTraits {
     }
 
     private Map<Trait, String> read(ServerApi api, String member, Network network) {
+        boolean uplink = uplinks.contains(network.name()) && network.type().equals("physical");
+        if (uplink && !gateways.contains(member)) {
+            return Map.of();
+        }
         boolean bridge = network.type().equals("bridge");
         var device = bridge ? network.name() : parent(api, member, network);
         if (device.isEmpty() || device.equals("none")) {
@@ -84,9 +104,16 @@ public final class NetworkTraits {
         }
         var state = new Trait(bridge ? Kind.BRIDGE_STATE : Kind.PARENT_STATE, network.name());
         var mtu = new Trait(bridge ? Kind.BRIDGE_MTU : Kind.PARENT_MTU, network.name());
-        return Reads.ifFound(() -> api.networks().state(Project.DEFAULT, device, member))
-                .map(link -> Map.of(state, link.state(), mtu, Integer.toString(link.mtu())))
-                .orElseGet(() -> isLent(network, member) ? Map.of() : Map.of(state, Trait.MISSING));
+        var link = Reads.ifFound(() -> api.networks().state(Project.DEFAULT, device, member));
+        if (link.isEmpty()) {
+            return isLent(network, member) ? Map.of() : Map.of(state, Trait.MISSING);
+        }
+        var size = Integer.toString(link.get().mtu());
+        boolean idle =
+                !uplink
+                        && UP_ON_DEMAND.contains(network.type())
+                        && !link.get().state().equals(Trait.UP);
+        return idle ? Map.of(mtu, size) : Map.of(state, link.get().state(), mtu, size);
     }
 
     private static String parent(ServerApi api, String member, Network network) {

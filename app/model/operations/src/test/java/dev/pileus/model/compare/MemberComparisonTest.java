@@ -185,9 +185,13 @@ class MemberComparisonTest {
     void noPendingUpdateIsToldWithTheAgeOfTheListsAndOnlyWithLists() {
         printed("pileus:lists 10\n", "pileus:lists 9000000\n", "");
 
-        assertThat(compare().upToDate().map(MemberComparisonTest::said))
-                .hasValue(
-                        "No update is pending on 2 members. The package lists are up to 104 days old.");
+        assertThat(compare().updateNotes())
+                .map(MemberComparisonTest::said)
+                .containsExactly(
+                        "No update is pending on 2 members. The package lists are up to 104 days old.",
+                        "Pending updates are unknown on m3, since apt has no usable package lists there.");
+        assertThat(said(compare().summary().headline()))
+                .isEqualTo("3 members are equal in what could be compared.");
     }
 
     @Test

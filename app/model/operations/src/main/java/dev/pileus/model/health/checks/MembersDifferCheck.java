@@ -45,14 +45,10 @@ final class MembersDifferCheck implements HealthCheck {
 
     private static void report(CheckRun run, ComparisonRow row) {
         var evidence = new ArrayList<>(List.of(row.follows()));
-        row.byValue().entrySet().stream()
-                .limit(3)
-                .forEach(entry ->
-                        evidence.add(
-                                Phrase.of(
-                                        "health.valueOn",
-                                        row.trait().text(entry.getKey()),
-                                        CheckRun.names(entry.getValue()))));
+        if (row.trait().kind() == Trait.Kind.PARENT_MTU
+                || row.trait().kind() == Trait.Kind.BRIDGE_MTU) {
+            evidence.add(CheckRun.spread(row.byValue()));
+        }
         var members = row.deviating();
         var finding =
                 run.found(
