@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.base.Deadline;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.cluster.ClusterImage;
@@ -9,10 +10,15 @@ import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.animation.Animation;
 import javafx.animation.PauseTransition;
 import javafx.util.Duration;
 import org.slf4j.Logger;
@@ -26,8 +32,11 @@ final class RebootAnswers {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebootAnswers.class);
 
-    /// The pause after a round lasts this many times as long as the round, which limits the work to
-    /// a part of one processor.
+    /// No further member is assessed in a step that has lasted this long.
+    private static final java.time.Duration STEP = java.time.Duration.ofMillis(150);
+
+    /// The pause after a step lasts this many times as long as the step, which limits the work on
+    /// answers that are only renewed to a part of one processor.
     private static final int PAUSE_FACTOR = 3;
 
     private static final Duration LEAST_PAUSE = Duration.millis(300);
@@ -38,9 +47,16 @@ final class RebootAnswers {
     private final Runnable changed;
     private final Lifetime lifetime;
     private final PauseTransition pause = new PauseTransition();
-    private Map<String, Cell> answers = Map.of();
+
+    /// The answers, the oldest first.
+    private final Map<String, Cell> answers = new LinkedHashMap<>();
+
+    /// The members whose answers rest on the newest image, and on the newest states of the members.
+    private final Set<String> current = new HashSet<>();
+
+    private final Set<String> reliable = new HashSet<>();
+    private ClusterImage assessed = ClusterImage.nothing();
     private boolean busy;
-    private boolean outdated;
 
     /// An answer with its short text.
     record Cell(Answer answer, Phrase text) {}
@@ -59,12 +75,7 @@ final class RebootAnswers {
         this.inSight = inSight;
         this.changed = changed;
         this.lifetime = lifetime;
-        pause.setOnFinished(_ -> {
-            busy = false;
-            if (outdated) {
-                update();
-            }
-        });
+        pause.setOnFinished(_ -> update());
         lifetime.atEnd(pause::stop);
     }
 
@@ -72,49 +83,99 @@ final class RebootAnswers {
         return Optional.ofNullable(answers.get(member));
     }
 
-    /// Computes the answers again, at once or after the pause. Those of members out of sight are
-    /// dropped, since they would not be kept current.
+    /// Takes the next step. Missing answers, and those from before a member's state has changed,
+    /// are computed without a pause. Those out of sight are dropped, since they are not renewed.
     void update() {
-        outdated = busy;
         if (busy) {
             return;
         }
         var members = inSight.get();
+        answers.keySet().retainAll(members);
+        reliable.retainAll(members);
         if (members.isEmpty()) {
-            answers = Map.of();
             return;
         }
+        follow(image.get());
+        var urgent = members.stream().filter(member -> !reliable.contains(member)).toList();
+        var outdated =
+                answers.keySet().stream().filter(member -> !current.contains(member)).toList();
+        if (!urgent.isEmpty()) {
+            start(urgent);
+        } else if (!outdated.isEmpty() && pause.getStatus() != Animation.Status.RUNNING) {
+            start(outdated);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Comparing two large images takes too long.
+    private void follow(ClusterImage newest) {
+        if (newest != assessed) {
+            current.clear();
+            if (!states(newest).equals(states(assessed))
+                    || !newest.pending().equals(assessed.pending())) {
+                reliable.clear();
+            }
+            assessed = newest;
+        }
+    }
+
+    private static List<List<Object>> states(ClusterImage image) {
+        return image.members().stream()
+                .map(member ->
+                        List.<Object>of(
+                                member.condition(),
+                                member.member().roles(),
+                                member.reachability().state()))
+                .toList();
+    }
+
+    private void start(List<String> members) {
         busy = true;
-        var now = image.get();
+        var basis = assessed;
         long began = System.nanoTime();
         tasks.start(
                 "assess reboots",
                 lifetime,
-                () -> assess(now, members),
-                assessed -> finish(assessed, began),
+                () -> assess(basis, members),
+                cells -> finish(cells, began),
                 failure -> {
                     LOG.error("Assessing the reboot of members has failed", failure);
-                    finish(Map.of(), began);
+                    var unknown = new Cell(Answer.UNKNOWN, Phrase.of("views.reboot.UNKNOWN"));
+                    finish(
+                            members.stream()
+                                    .collect(Collectors.toMap(member -> member, _ -> unknown)),
+                            began);
                 });
     }
 
-    private void finish(Map<String, Cell> assessed, long began) {
+    private void finish(Map<String, Cell> cells, long began) {
+        pause.stop();
         pause.setDuration(
                 LEAST_PAUSE.add(Duration.millis((System.nanoTime() - began) / 1e6 * PAUSE_FACTOR)));
         pause.playFromStart();
-        if (!assessed.equals(answers)) {
-            answers = assessed;
+        boolean news = !answers.entrySet().containsAll(cells.entrySet());
+        answers.keySet().removeAll(cells.keySet());
+        answers.putAll(cells);
+        current.addAll(cells.keySet());
+        reliable.addAll(cells.keySet());
+        if (news) {
             changed.run();
         }
+        busy = false;
+        update();
     }
 
+    /// Assesses the first member, and further ones while the step lasts.
     private static Map<String, Cell> assess(ClusterImage image, List<String> members) {
-        var assessed = new HashMap<String, Cell>();
+        var end = Deadline.in(STEP);
+        var cells = new HashMap<String, Cell>();
         for (var member : members) {
             var verdict = MemberVerdict.of(image, member);
-            assessed.put(member, new Cell(verdict.answer(), text(verdict, image)));
+            cells.put(member, new Cell(verdict.answer(), text(verdict, image)));
+            if (end.passed()) {
+                break;
+            }
         }
-        return assessed;
+        return cells;
     }
 
     private static Phrase text(MemberVerdict verdict, ClusterImage image) {

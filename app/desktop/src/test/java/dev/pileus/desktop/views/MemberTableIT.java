@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleConsole;
@@ -8,6 +9,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.control.TableView;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
 class MemberTableIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     @TempDir Path settings;
 
     @Test
@@ -51,11 +55,36 @@ class MemberTableIT {
             console.click("#nav-members");
             console.awaitSaid("Yes");
             var table = (TableView<?>) console.node("#table-members");
-            assertThat(assessed(table)).hasSize(RebootAnswers.MOST).doesNotContain("m990");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(assessed(table))
+                                    .hasSize(RebootAnswers.MOST)
+                                    .doesNotContain("m990"));
 
             Desktop.act(() -> table.scrollTo(985));
             console.awaitSaid("After evacuation");
-            assertThat(assessed(table)).hasSize(RebootAnswers.MOST).contains("m990");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(assessed(table))
+                                    .hasSize(RebootAnswers.MOST)
+                                    .contains("m990"));
+        }
+    }
+
+    @Test
+    void theAnswersFollowTheLossOfAVoter() {
+        try (var console = SampleConsole.usual(settings)) {
+            console.show(scene(3).image());
+            console.click("#nav-members");
+            console.awaitSaid("Yes");
+
+            console.show(scene(3).status("Offline", "m3").image());
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(console.saidIn("#table-members"))
+                                    .contains("No")
+                                    .doesNotContain("Yes"));
         }
     }
 

@@ -39,6 +39,13 @@ public record MemberTraits(Map<Trait, String> values, Set<Trait.Kind> listed, bo
         return new MemberTraits(allValues, allListed, partial || other.partial);
     }
 
+    /// Drops the traits whose differences are only shown, which are most.
+    public MemberTraits thatCanMatter() {
+        var kept = new HashMap<>(values);
+        kept.keySet().removeIf(trait -> !trait.kind().canMatter());
+        return new MemberTraits(kept, listed, partial);
+    }
+
     /// Returns whether a request has failed or an interface is not up, as happens for a moment
     /// while a daemon starts.
     public boolean isUnsettled() {

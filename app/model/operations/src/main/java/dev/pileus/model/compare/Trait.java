@@ -58,6 +58,21 @@ public record Trait(Kind kind, String name) implements Comparable<Trait> {
             return name().toLowerCase(Locale.ROOT);
         }
 
+        /// Returns whether [DifferenceRules] can find that a difference of this kind matters.
+        boolean canMatter() {
+            return switch (this) {
+                case PARENT_STATE,
+                        PARENT_MTU,
+                        BRIDGE_STATE,
+                        BRIDGE_MTU,
+                        ID_RANGE,
+                        STORAGE_DRIVER,
+                        KEY ->
+                        true;
+                default -> false;
+            };
+        }
+
         /// Returns whether the trait is the state of a host interface.
         public boolean isLinkState() {
             return this == PARENT_STATE || this == BRIDGE_STATE;

@@ -252,6 +252,7 @@ class MemberComparisonTest {
 
         var row = compare().notable().getFirst();
 
+        assertThat(row.weight() != Weight.MATTERS || kind.canMatter()).isTrue();
         assertThat(List.of(row.trait().title(), row.text(List.of("m1", "m3")), row.follows()))
                 .map(MemberComparisonTest::said)
                 .doesNotContain("");

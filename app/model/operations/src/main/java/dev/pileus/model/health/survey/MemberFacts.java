@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param drivers the version of each instance driver, such as `lxc` and `qemu`
 /// @param cpuVendor asked only in clusters that have virtual machines
 /// @param pools space and inodes, of the pools that could be read
-/// @param traits the software, keys and networks, in which the members are compared
+/// @param traits those in which a difference between members can matter
 public record MemberFacts(
         Optional<String> version,
         Optional<Map<String, String>> drivers,

@@ -105,7 +105,9 @@ public final class Surveyor implements IncrementalSurvey.Source {
                         .map(date -> MemberFacts.ClockOffset.of(asked, date, answered)),
                 pools(image, name),
                 dated.map(answer ->
-                        DaemonTraits.of(answer.server(), image).and(networks.read(api(), name))));
+                        DaemonTraits.of(answer.server(), image)
+                                .thatCanMatter()
+                                .and(networks.read(api(), name))));
     }
 
     private Optional<String> vendor(ClusterImage image, String member) {
