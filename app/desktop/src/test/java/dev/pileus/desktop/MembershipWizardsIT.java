@@ -117,10 +117,10 @@ class MembershipWizardsIT {
         window.awaitCondition("m3", MemberStatus.OFFLINE);
     }
 
-    /// A read-only folder passes the checks as an empty one, so the run fails at its pool.
+    /// A folder without free inodes passes the checks, so the run fails at its pool.
     private void failsToReplace(LiveConsole window, RealCluster cluster) throws IOException {
-        var folder = Files.createDirectory(cluster.root().resolve("read-only")).toString();
-        cluster.inside("m3", "mount", "-t", "tmpfs", "-o", "ro", "none", folder).output();
+        var folder = Files.createDirectory(cluster.root().resolve("full")).toString();
+        cluster.inside("m3", "mount", "-t", "tmpfs", "-o", "nr_inodes=2", "none", folder).output();
         window.clickCard("m3");
         window.awaitClickable("#do-member-replace");
         window.photographInAllLooks("membership-card");
@@ -144,7 +144,7 @@ class MembershipWizardsIT {
         inspect(window, "replace");
         window.click("#plan-acknowledgement");
         window.click("#plan-run");
-        window.awaitNotice("read-only file system");
+        window.awaitNotice("no space left on device");
         window.awaitSaid("Continue replacing m3…");
         window.photograph("membership-failed");
     }

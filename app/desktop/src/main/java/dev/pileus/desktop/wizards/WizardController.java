@@ -35,7 +35,7 @@ final class WizardController<P> {
     private static final Dimension2D USUAL = new Dimension2D(840, 620);
 
     /// The size of a wide wizard with several steps, and the width of a wide form.
-    private static final Dimension2D LARGE = new Dimension2D(960, 720);
+    private static final Dimension2D LARGE = new Dimension2D(960, 800);
 
     /// How long after a page change the second click of a double click on Next is ignored.
     private static final Duration DOUBLE_CLICK = Duration.ofMillis(300);
