@@ -7,6 +7,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterVerdicts;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.map.MapView;
+import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
@@ -178,7 +179,7 @@ final class CaptureRun {
             var now = shell.messages().get().moments().now();
             var pills =
                     new MapDump.Pills(
-                            text(ClusterVerdicts.quorum(image)),
+                            text(ClusterVerdicts.quorum(image).map(Pill::text)),
                             text(ClusterVerdicts.certificate(image, now)));
             var shown =
                     map.dump(pills)

@@ -7,7 +7,6 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.cluster.ClusterVerdicts;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.theme.Swatch;
 import dev.pileus.desktop.theme.Theme;
@@ -208,9 +207,7 @@ class MemberLossIT {
         private String quorum(LiveConsole window) {
             return FxThread.ask(() -> {
                 var shell = window.console().shell();
-                return shell.messages()
-                        .get()
-                        .text(ClusterVerdicts.quorum(window.image()).orElseThrow());
+                return shell.messages().get().text(shell.quorum().get().orElseThrow().text());
             });
         }
 

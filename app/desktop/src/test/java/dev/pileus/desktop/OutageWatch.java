@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.text.Phrase;
@@ -78,8 +76,7 @@ final class OutageWatch implements AutoCloseable {
             if (shell.health().get().filter(OutageWatch::findsNothing).isPresent()) {
                 claims.add("Health finds nothing");
             }
-            if (Quorum.of(image).state() == Quorum.State.SAFE
-                    && Doubt.aboutQuorum(image).isEmpty()) {
+            if (shell.quorum().get().filter(pill -> pill.tone() == Tone.OK).isPresent()) {
                 claims.add("the quorum is green");
             }
             return claims;

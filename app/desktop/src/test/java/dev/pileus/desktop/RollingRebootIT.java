@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -42,10 +41,11 @@ class RollingRebootIT {
             cluster.stopDaemon("m3");
             window.awaitImage(
                     "m3 is silent", NOTICED, image -> image.member("m3").orElseThrow().isSilent());
-            window.awaitImage(
-                    "2 of 3 voters answer",
-                    NOTICED,
-                    image -> Quorum.of(image).equals(Quorum.counted(2, 3)));
+            window.awaitShown(
+                    "the quorum",
+                    () ->
+                            FxThread.ask(window.node("#quorum")::getAccessibleText)
+                                    .contains("Quorum 2 of 3 · survives no failure"));
             window.awaitSaid("Evacuated · does not answer");
             window.photographInAllLooks("reboot-first-member-silent");
 

@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Updates the window's cluster-wide status: the pill of a rolling maintenance, the cluster
-/// picker's entry, and a notice while the connection or the quorum is lost.
+/// Updates the window's cluster-wide status: the pills of the quorum and of a rolling maintenance,
+/// the cluster picker's entry, and a notice while the connection or the quorum is lost.
 public final class ClusterStatus {
     /// Id of the action that repairs the database.
     public static final String REPAIR = "cluster.repair";
@@ -71,6 +71,7 @@ public final class ClusterStatus {
 
     private void show(ClusterImage image) {
         boolean known = image.isRead();
+        shell.quorum().set(known ? ClusterVerdicts.quorum(image) : Optional.empty());
         shell.rolling().set(rolling(image));
         var open = shell.clusters().open();
         open.set(open.get().map(entry -> known ? described(entry, image) : entry));

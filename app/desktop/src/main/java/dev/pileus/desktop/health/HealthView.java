@@ -233,34 +233,36 @@ final class HealthView {
             case HealthState.Waiting() -> Optional.empty();
             case HealthState.Broken(var reason) -> Optional.of(unchecked(reason));
             case HealthState.Checked(var report, var settled, _) ->
-                    settled || serious(report) > 0 ? Optional.of(pill(report)) : Optional.empty();
+                    settled || serious(report) > 0 ? pill(report) : Optional.empty();
         };
     }
 
-    static Pill pill(HealthReport report) {
+    /// Returns the label of the worst finding; empty while all is well. The quorum is left to its
+    /// own label, which follows the cluster sooner than the checks do.
+    static Optional<Pill> pill(HealthReport report) {
         var hint = Phrase.of("health.pill.hint", HealthController.headline(report), report.tally());
-        var overload = overload(report);
-        if (overload.isPresent()) {
-            return new Pill(tone(report), overload.get(), Phrase.of("health.pill.load"), hint);
-        }
+        var count = Phrase.verbatim(String.valueOf(serious(report)));
         return switch (report.verdict()) {
             case ERRORS, WARNINGS ->
-                    new Pill(
-                            tone(report),
-                            report.groups().getFirst().headline(),
-                            Phrase.verbatim(String.valueOf(serious(report))),
-                            hint);
-            case UNCHECKED -> unchecked(hint);
+                    report.groups().stream()
+                            .filter(group -> group.first().severity() != Severity.NOTE)
+                            .filter(group -> group.first().code() != CheckCode.NO_SPARE_VOTE)
+                            .findFirst()
+                            .map(worst ->
+                                    new Pill(
+                                            worst.first().severity().tone(),
+                                            worst.headline(),
+                                            count,
+                                            hint));
+            case UNCHECKED -> Optional.of(unchecked(hint));
             case FINE ->
-                    new Pill(
-                            tone(report),
-                            Phrase.of(
-                                    report.muted().isEmpty()
-                                            ? "health.pill.fine"
-                                            : "health.pill.muted",
-                                    report.muted().size()),
-                            Phrase.verbatim("0"),
-                            hint);
+                    overload(report)
+                            .map(names ->
+                                    new Pill(
+                                            tone(report),
+                                            names,
+                                            Phrase.of("health.pill.load"),
+                                            hint));
         };
     }
 

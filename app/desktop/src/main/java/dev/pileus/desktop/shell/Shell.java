@@ -50,6 +50,7 @@ public final class Shell {
     private final ObjectProperty<Optional<WindowNotice>> banner =
             new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Pill>> mark = empty();
+    private final ObjectProperty<Optional<Pill>> quorum = empty();
     private final ObjectProperty<Optional<Pill>> health = empty();
     private final ObjectProperty<Optional<Phrase>> worstFinding = empty();
     private final Alerts alerts = new Alerts();
@@ -131,6 +132,12 @@ public final class Shell {
     /// Returns the open connection's label, e.g. production; empty if the user has set none.
     public ObjectProperty<Optional<Pill>> mark() {
         return mark;
+    }
+
+    /// Returns the label that shows whether the database survives another member failure; empty
+    /// while unknown.
+    public ObjectProperty<Optional<Pill>> quorum() {
+        return quorum;
     }
 
     /// Returns the label with the progress of a rolling maintenance; empty while there is none.

@@ -73,6 +73,7 @@ final class TopBarController {
     @FXML private Label mark;
     @FXML private Button health;
     @FXML private Button rolling;
+    @FXML private Button quorum;
     @FXML private Button language;
     @FXML private Button settings;
 
@@ -93,6 +94,7 @@ final class TopBarController {
         lifetime.follow(shell.projects().offered(), this::offerProjects);
         lifetime.follow(shell.projects().chosen(), this::showProject);
         lifetime.follow(shell.mark(), this::showMark);
+        lifetime.follow(shell.quorum(), _ -> makeRoom());
         lifetime.follow(shell.health(), _ -> makeRoom());
         lifetime.follow(shell.rolling(), _ -> makeRoom());
         lifetime.follow(bar.widthProperty(), _ -> makeRoom());
@@ -150,6 +152,7 @@ final class TopBarController {
     private void makeRoom() {
         var pills = new StatusPills(messages);
         pills.addElastic(health, shell.health().get());
+        pills.add(quorum, shell.quorum().get());
         pills.add(rolling, shell.rolling().get());
         pills.add(mark, shell.mark().get());
         double room = bar.getWidth() - FIXED_WIDTH - (project.isVisible() ? PROJECT_WIDTH : 0);
@@ -174,6 +177,11 @@ final class TopBarController {
     @FXML
     void showHealth() {
         shell.views().show(View.Place.HEALTH);
+    }
+
+    @FXML
+    void showRaft() {
+        shell.actions().run(Views.SHOW_RAFT);
     }
 
     @FXML

@@ -58,8 +58,9 @@ class ClusterStatusIT {
     }
 
     @Test
-    void leavesQuorumAndCertificateToTheHealthChecks() {
-        assertThat(console.shows(".top-bar .pill")).isFalse();
+    void saysWhatTheClusterSurvivesAndLeavesItsCertificateToHealth() {
+        assertThat(console.says("Quorum 3 of 3 · survives 1 failure")).isTrue();
+        assertThat(console.says("Certificate 87 days")).isFalse();
         assertThat(console.says("Incus 6.0.4 · 6 members")).isTrue();
     }
 
@@ -89,12 +90,13 @@ class ClusterStatusIT {
     }
 
     @Test
-    void countsTheVotersThatAnswerInTheNotice() {
+    void countsTheSameVotersInTheNoticeAsInTheTopBar() {
         console.show(withOneVoterLeft(Reachability.failing(SampleCluster.SILENT_SINCE)));
         assertThat(console.says("no quorum: 0 of 3 voters answer")).isTrue();
 
         console.show(withOneVoterLeft(Reachability.answers(Probe.DIRECT)));
 
+        assertThat(console.says("Quorum lost · 1 of 3")).isTrue();
         assertThat(console.says("no quorum: 1 of 3 voters answer")).isTrue();
         assertThat(console.node("#clusterDot").getStyleClass()).contains(Tone.DANGER.styleClass());
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
@@ -110,10 +112,7 @@ class ClusterStatusIT {
                         SampleCluster.interrupted(link),
                         member -> member.with(Reachability.UNPROBED)));
 
-        assertThat(
-                        FxThread.ask(() -> ClusterVerdicts.quorum(console.cluster().image().get()))
-                                .map(console.shell().messages().get()::text))
-                .contains("◆ No leader");
+        assertThat(console.says("◆ No leader")).isTrue();
         assertThat(console.says("0 of 3")).isFalse();
     }
 
@@ -130,6 +129,7 @@ class ClusterStatusIT {
         console.photograph("no-heartbeats");
 
         assertThat(console.says("records no heartbeats")).isTrue();
+        assertThat(console.says("Quorum lost")).isFalse();
         assertThat(console.says("has no quorum")).isFalse();
         var image = SampleCluster.withoutHeartbeats();
         var leader = image.leader().orElseThrow().name();

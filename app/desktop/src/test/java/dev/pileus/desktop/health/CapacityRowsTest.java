@@ -77,9 +77,9 @@ class CapacityRowsTest {
                         rows);
 
         assertThat(rows.getFirst().load()).hasValue(12.5);
-        assertThat(HealthView.pill(fine).text())
+        assertThat(HealthView.pill(fine).orElseThrow().text())
                 .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
-        assertThat(HealthView.pill(fine).tone()).isEqualTo(HealthView.tone(fine));
+        assertThat(HealthView.pill(fine).orElseThrow().tone()).isEqualTo(HealthView.tone(fine));
         assertThat(ENGLISH.text(HealthController.headline(fine)))
                 .isEqualTo("Overloaded: m1. The checks report no other problem.");
     }

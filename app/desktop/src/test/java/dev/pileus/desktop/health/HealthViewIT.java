@@ -22,6 +22,9 @@ import dev.pileus.model.compare.MemberTraits;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.Remedy;
+import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.health.survey.HealthSurvey;
@@ -143,6 +146,35 @@ class HealthViewIT {
                     .contains("node6");
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
                     .contains(Tone.DANGER);
+        }
+    }
+
+    @Test
+    void thePillLeavesTheQuorumToItsOwnAndIsAbsentWhileAllIsWell() {
+        var advice = Remedy.open(Phrase.of("health.vote.advice"), Remedy.Page.MAP);
+        var vote =
+                new Finding(
+                        CheckCode.NO_SPARE_VOTE,
+                        Severity.ERROR,
+                        Finding.CLUSTER,
+                        0,
+                        Phrase.of("health.vote"),
+                        Phrase.of("health.vote.leaderless"),
+                        advice,
+                        List.of());
+
+        for (var findings : List.of(List.of(vote), List.<Finding>of())) {
+            var report =
+                    new HealthReport(
+                            SampleCluster.NOW,
+                            findings,
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of());
+            assertThat(HealthView.pill(report)).isEmpty();
         }
     }
 

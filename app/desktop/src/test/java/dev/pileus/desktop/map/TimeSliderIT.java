@@ -153,12 +153,14 @@ class TimeSliderIT {
     void showsAMomentAndComparesItWithNow() {
         open("1440x900");
         console.photograph("timeline-live");
+        var quorum = text("#quorum");
 
         show(BEFORE_EVACUATION, "The map at 13:52:00 today");
 
         assertThat(text("#timeline-since")).startsWith("Read only. Since then: node2 evacuated, ");
         assertThat(text("#map-date")).isEqualTo("As of 13:52");
         assertThat(console.node("#card-node2")).isInstanceOf(MemberCard.class);
+        assertThat(text("#quorum")).isEqualTo(quorum);
         console.photograph("timeline-past");
 
         console.click("#timeline-compare");
