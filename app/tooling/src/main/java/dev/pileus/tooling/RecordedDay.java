@@ -7,6 +7,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.Intervals;
+import dev.pileus.model.connections.ClusterIdentity;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.history.HistoryFault;
 import dev.pileus.model.history.HistoryFolder;
@@ -50,9 +51,9 @@ public final class RecordedDay {
     public static void main(String[] arguments)
             throws IOException, InterruptedException, HistoryFault {
         var folder = Path.of(arguments[0]);
-        var image = read(folder);
+        var cluster = read(folder);
         var day = new RecordedDay();
-        var store = new HistoryFolder(folder).of(image);
+        var store = new HistoryFolder(folder).of(cluster.identity());
         try (var recorder =
                 new HistoryRecorder(
                         store,
@@ -62,12 +63,15 @@ public final class RecordedDay {
             if (arguments[1].equals("off")) {
                 recorder.turn(false);
             } else {
-                day.record(recorder, image);
+                day.record(recorder, cluster.image());
             }
         }
     }
 
-    private static ClusterImage read(Path folder) throws IOException, InterruptedException {
+    /// A cluster with the identity by which the console finds its history.
+    private record Cluster(ClusterIdentity identity, ClusterImage image) {}
+
+    private static Cluster read(Path folder) throws IOException, InterruptedException {
         var time = InstantSource.system();
         var services = ConnectServices.in(folder, time);
         var opening = services.connector().open(services.book().named("large").orElseThrow());
@@ -79,7 +83,7 @@ public final class RecordedDay {
             if (!live.awaitFirst(Duration.ofMinutes(2))) {
                 throw new IOException("The cluster was not read in time");
             }
-            return live.image();
+            return new Cluster(connection.cluster(live.image()), live.image());
         }
     }
 
