@@ -145,7 +145,7 @@ class BriefingsIT {
     private static void assertFailedInstance(LiveConsole window) {
         window.awaitNotice("app1 is stopped, though it should run.");
         window.resize(1440, 900);
-        window.awaitSaid("Should run");
+        window.awaitSaid("stopped by itself at");
         Desktop.photograph(window.scene(), "briefing-map");
         window.openDetails();
         window.awaitSaid("1 instance is down.");

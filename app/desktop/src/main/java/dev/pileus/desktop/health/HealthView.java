@@ -183,6 +183,7 @@ final class HealthView {
         return switch (page) {
             case MAP -> View.Place.MAP;
             case MEMBERS -> View.Place.MEMBERS;
+            case COMPARE -> View.Place.COMPARE;
             case CERTIFICATES -> View.Place.CERTIFICATES;
             case WARNINGS -> View.Place.WARNINGS;
             case SETTINGS -> View.Place.SETTINGS;

@@ -18,6 +18,7 @@ import dev.pileus.model.cluster.state.MemberOperations;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.status.MemberStanding;
+import dev.pileus.model.forecast.status.RoleTexts;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.health.PlacedFindings;
@@ -233,7 +234,7 @@ final class MemberController {
                         "inspector.work",
                         OwnWork.of(cluster).attribution(image).orElse(Phrase.verbatim(""))),
                 Fact.of("inspector.address", member.url()),
-                Fact.of("inspector.roles", String.join(", ", member.roles())),
+                new Fact("inspector.roles", RoleTexts.of(member.roles())),
                 Fact.of("inspector.domain", member.failureDomain()),
                 Fact.of("inspector.groups", String.join(", ", member.groups())),
                 Fact.of("inspector.architecture", member.architecture()),

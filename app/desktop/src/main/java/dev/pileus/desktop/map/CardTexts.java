@@ -2,8 +2,6 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.FailureImpact;
@@ -254,25 +252,12 @@ final class CardTexts {
         return card.needed() ? text + " " + needed() : text;
     }
 
-    /// Returns the numbers of members and instances, and the memory in use. Leaves out a figure
-    /// that is not known for the whole cluster.
+    /// Returns the numbers of members and, once they have been read, of instances.
     String summary(ClusterImage image) {
         var parts = new ArrayList<String>();
         parts.add(messages.text("map.summary.members", image.members().size()));
         if (image.isCurrent(UnreadPart.Part.INSTANCES)) {
             parts.add(messages.text("map.summary.instances", image.instances().size()));
-        }
-        var loads =
-                image.members().stream()
-                        .filter(MemberImage::answers)
-                        .flatMap(member -> member.load().stream())
-                        .filter(load -> load.memoryTotal() > 0)
-                        .toList();
-        if (loads.size() == image.members().size()) {
-            parts.add(
-                    memory(
-                            loads.stream().mapToLong(MemberLoad::memoryTotal).sum(),
-                            loads.stream().mapToLong(MemberLoad::memoryUsed).sum()));
         }
         return String.join(" · ", parts);
     }

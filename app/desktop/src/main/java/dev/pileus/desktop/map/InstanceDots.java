@@ -60,8 +60,11 @@ final class InstanceDots extends Group {
         return count * LARGE_PITCH;
     }
 
-    /// Draws the instances again for an area of another size.
+    /// Draws the instances again if the area has another size.
     void setArea(double width, double height) {
+        if (width == shownWidth && height == shownHeight) {
+            return;
+        }
         shownWidth = width;
         shownHeight = height;
         named = namesWanted && haveRoomForNames(dots);

@@ -167,7 +167,6 @@ final class MemberCard extends Pane {
         if (width != getPrefWidth() || height != getPrefHeight()) {
             setPrefSize(width, height);
             pseudoClassStateChanged(NARROW, width < MapLayout.CARD_WIDTH);
-            dots.setArea(innerWidth(), DOTS_HEIGHT + extraHeight());
             updateTag();
         }
     }
@@ -338,6 +337,7 @@ final class MemberCard extends Pane {
                 Math.min(innerWidth() - linkWidth, badges.prefWidth(-1)),
                 badges.prefHeight(-1));
         dots.placeDots(LEFT, DOTS_TOP);
+        dots.setArea(innerWidth(), dotsBottom() - DOTS_TOP);
         var barWidth = (innerWidth() - 8) / 2;
         var barTop = 136 + extraHeight();
         processor.resizeRelocate(LEFT, barTop, barWidth, processor.prefHeight(-1));
@@ -380,17 +380,19 @@ final class MemberCard extends Pane {
         condition.place(left, top, beside, width, listing.head());
     }
 
+    /// Returns where the dots end. A condition of two lines grows upwards into their room, or the
+    /// bottom row would hide its end.
+    private double dotsBottom() {
+        double height = condition.isVisible() ? condition.headlineHeight(innerWidth()) : 0;
+        return Math.min(DOTS_TOP + DOTS_HEIGHT, BOTTOM_ROW - height) + extraHeight();
+    }
+
     private void layoutCondition() {
         if (!condition.isVisible()) {
             return;
         }
 
-        var height = condition.headlineHeight(innerWidth());
-        // A condition of two lines grows upwards, or the bottom row would hide its end.
-        double top =
-                duty.isEmpty()
-                        ? Math.min(DOTS_TOP + DOTS_HEIGHT, BOTTOM_ROW - height) + extraHeight()
-                        : DOTS_TOP;
+        double top = duty.isEmpty() ? dotsBottom() : DOTS_TOP;
         var bottom = needed.isVisible() ? BOTTOM_ROW + extraHeight() : getPrefHeight() - 6;
         condition.place(LEFT, top, innerWidth(), innerWidth(), bottom);
     }

@@ -1,18 +1,14 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.api.ClusterMember;
-import dev.pileus.api.MemberRole;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.views.MemberTable.Row;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.forecast.status.RoleTexts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -21,35 +17,14 @@ import java.util.stream.Stream;
 final class MemberColumns {
     private static final Phrase BLANK = Phrase.verbatim("");
 
-    private static final Set<String> DATABASE_ROLES =
-            Set.of(MemberRole.LEADER, MemberRole.VOTER, MemberRole.VOTER_LXD, MemberRole.STANDBY);
-
     private MemberColumns() {}
 
     /// Names the database role as the map does. A filter also finds the server's names.
     static Column<Row> roles() {
         return Column.word(
                 "roles",
-                row -> roles(row.member()),
+                row -> RoleTexts.of(row.member().roles()),
                 row -> String.join(", ", row.member().roles()));
-    }
-
-    private static Phrase roles(ClusterMember member) {
-        var roles = new ArrayList<>(List.of(databaseRole(member)));
-        member.roles().stream()
-                .filter(role -> !DATABASE_ROLES.contains(role))
-                .forEach(role -> roles.add(Phrase.verbatim(role)));
-        return new Phrase.Joined(", ", roles);
-    }
-
-    private static Phrase databaseRole(ClusterMember member) {
-        if (member.isLeader()) {
-            return Phrase.of("map.role.leader");
-        }
-        if (member.isVoter()) {
-            return Phrase.of("map.role.voter");
-        }
-        return Phrase.of(member.isStandby() ? "map.role.standby" : "views.members.spare");
     }
 
     static Column<Row> load() {

@@ -48,7 +48,7 @@ class InspectorIT {
 
         assertThat(console.says("Online · up 41 days")).isTrue();
         assertThat(console.says("https://10.0.1.11:8443")).isTrue();
-        assertThat(console.says("database-leader, database, event-hub")).isTrue();
+        assertThat(console.says("leader, event-hub")).isTrue();
         await().untilAsserted(() -> assertThat(console.says("Yes, after evacuation.")).isTrue());
         assertThat(console.says("Leadership moves first.")).isTrue();
     }

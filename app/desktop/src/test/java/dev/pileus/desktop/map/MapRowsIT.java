@@ -49,8 +49,7 @@ class MapRowsIT {
         window.photograph("map-rows");
         assertThat(window.texts("#card-node1 .gauge-figure"))
                 .containsExactlyInAnyOrder("9.9 on 16 CPUs", "54 of 64 GiB");
-        assertThat(window.texts("#map-summary"))
-                .containsExactly("3 members · 10 instances · 92 of 192 GiB");
+        assertThat(window.texts("#map-summary")).containsExactly("3 members · 10 instances");
         assertThat(window.texts(".chip:broken")).containsExactly("apart: db", "apart: db");
         assertThat(
                         FxThread.ask(() ->

@@ -41,6 +41,7 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
     public enum Page {
         MAP,
         MEMBERS,
+        COMPARE,
         CERTIFICATES,
         WARNINGS,
         SETTINGS,

@@ -61,7 +61,7 @@ final class MembersDifferCheck implements HealthCheck {
                                 members.size(),
                                 row.trait().title()),
                         new Phrase.Joined(" ", evidence),
-                        Remedy.open(Phrase.of("compare.finding.advice"), Remedy.Page.MEMBERS));
+                        Remedy.open(Phrase.of("compare.finding.advice"), Remedy.Page.COMPARE));
         members.forEach(finding::onMember);
     }
 
