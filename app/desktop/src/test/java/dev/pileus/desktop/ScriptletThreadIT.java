@@ -53,7 +53,7 @@ class ScriptletThreadIT {
 
             Desktop.act(
                     () -> window.console().shell().selection().select(new Entity.Member("node2")));
-            window.awaitClickable("#reboot");
+            window.awaitClickable(".inspector #reboot");
             window.run("placement.open");
             window.awaitSaid("no room");
 

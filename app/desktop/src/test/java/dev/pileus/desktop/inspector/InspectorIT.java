@@ -58,7 +58,7 @@ class InspectorIT {
         console.show(SampleCluster.idle());
         select(new Entity.Member("node2"));
         await().until(() -> console.says("Yes, after evacuation."));
-        var answer = console.find("#reboot", Node.class);
+        var answer = console.find(".inspector #reboot", Node.class);
         var stillShown = new CompletableFuture<Boolean>();
         Desktop.act(() ->
                 console.cluster()

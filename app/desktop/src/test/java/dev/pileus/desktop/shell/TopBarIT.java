@@ -84,7 +84,7 @@ class TopBarIT {
                 shell.projects().offer(List.of("default", "shop"));
                 shell.selection().select(new Entity.Member("node3"));
             });
-            console.awaitClickable("#reboot");
+            console.awaitClickable(".inspector #reboot");
             console.photograph("small-" + language);
             assertThat(inScene(console.node(".column-status")).getMaxX())
                     .isLessThan(inScene(console.node("#view")).getMaxX());
@@ -94,7 +94,7 @@ class TopBarIT {
             assertThat(FxThread.ask(console.find("#clusterName", Label.class)::isTextTruncated))
                     .isFalse();
             assertThat(inScene(console.node("#settings")).getMaxX()).isLessThanOrEqualTo(1100);
-            assertThat(inScene(console.node("#reboot")).getMaxY())
+            assertThat(inScene(console.node(".inspector #reboot")).getMaxY())
                     .isLessThan(inScene(console.node(".inspector-scroll")).getMaxY());
         }
     }
