@@ -49,6 +49,7 @@ class UnavailableNetworkIT {
             cluster.stopDaemon("m2");
             Command.of("ip", "link", "delete", link + "m2").output();
             cluster.startDaemon("m2");
+            cluster.awaitOnline(); // an offline member is not asked which network it lacks
             await().atMost(PATIENCE)
                     .until(() ->
                             api.warnings().list().stream()
