@@ -1,12 +1,14 @@
 package dev.pileus.model.health.stops;
 
 import dev.pileus.api.Event;
+import dev.pileus.api.Operation;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Repeater;
 import dev.pileus.model.cluster.Subscription;
 import dev.pileus.model.cluster.live.LiveCluster;
+import dev.pileus.model.cluster.state.OperationKind;
 import dev.pileus.model.forecast.status.InstanceReach;
 import dev.pileus.model.health.stops.UnaskedStops.Stop;
 import java.io.IOException;
@@ -37,6 +39,9 @@ public final class UnaskedStopWatch implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofHours(1);
 
+    private static final Set<OperationKind> STOPPING =
+            Set.of(OperationKind.STOPPING, OperationKind.RESTARTING, OperationKind.MIGRATING);
+
     private final LiveCluster cluster;
     private final ServerApi api;
     private final Supplier<UnaskedStopFile> locator;
@@ -65,7 +70,7 @@ public final class UnaskedStopWatch implements AutoCloseable {
         this.locator = locator;
         this.time = time;
         events = cluster.onEvent(this::hear);
-        settling.start();
+        settling.start(SETTLING); // lets the first map come before the file
     }
 
     private void hear(Event event) {
@@ -74,10 +79,30 @@ public final class UnaskedStopWatch implements AutoCloseable {
                 .filter(lifecycle -> lifecycle.action().equals("instance-shutdown"))
                 .filter(lifecycle -> lifecycle.requestor() == null)
                 .flatMap(lifecycle -> InstanceKey.ofUrl(lifecycle.source(), project))
+                .filter(instance -> !isBeingStopped(instance, cluster.image().operations()))
                 .ifPresent(instance -> {
                     unsettled.add(new Heard(instance, event.timestamp(), time.instant()));
                     settling.ask();
                 });
+    }
+
+    /// Returns whether a client's request is stopping the instance. LXD and early Incus name no
+    /// requestor for the shutdown of a virtual machine. Compares only the name, since an
+    /// operation's URL may lack the project.
+    static boolean isBeingStopped(InstanceKey instance, List<Operation> operations) {
+        return operations.stream()
+                .filter(operation -> STOPPING.stream().anyMatch(kind -> kind.isRunning(operation)))
+                .anyMatch(operation -> concerns(operation, instance));
+    }
+
+    /// Counts an operation that names no instance, as that of `stop --all` may.
+    private static boolean concerns(Operation operation, InstanceKey instance) {
+        var named =
+                operation.entityUrls().stream()
+                        .flatMap(url -> InstanceKey.ofUrl(url).stream())
+                        .map(InstanceKey::name)
+                        .toList();
+        return named.isEmpty() || named.contains(instance.name());
     }
 
     private void settle() {
