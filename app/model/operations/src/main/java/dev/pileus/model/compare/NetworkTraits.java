@@ -49,7 +49,7 @@ public final class NetworkTraits {
                         .collect(Collectors.toSet());
         var all =
                 image.definitions().networks().stream()
-                        .filter(network -> TYPES.contains(network.type()))
+                        .filter(NetworkTraits::isCompared)
                         .filter(network ->
                                 Set.of("Created", "Unavailable").contains(network.status()))
                         .sorted(
@@ -60,6 +60,11 @@ public final class NetworkTraits {
         int members = image.members().size();
         networks = all.stream().limit(members < 2 ? 0 : budget / members).toList();
         omitted = members < 2 ? 0 : all.size() - networks.size();
+    }
+
+    /// Returns whether a network has an interface on the members' hosts.
+    public static boolean isCompared(Network network) {
+        return TYPES.contains(network.type());
     }
 
     /// Returns the number of networks that exceed the budget.

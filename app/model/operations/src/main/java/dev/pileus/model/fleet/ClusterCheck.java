@@ -7,7 +7,6 @@ import dev.pileus.model.backup.job.ScheduleStates;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.compare.HostReadings;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthReport;
@@ -65,13 +64,9 @@ public record ClusterCheck(
                     read.withObservation(ScheduleStates.ask(journal))
                             .withObservation(new UnaskedStops(stops, false));
         }
-        var hosts = new SavedHosts(connection, directory);
-        if (HostReadings.needsIdRanges(read) && hosts.saved().isPresent()) {
-            read = read.withObservation(HostReadings.readIdRanges(hosts.hosts(), read));
-        }
         var image =
                 HostInquiry.inform(
-                        hosts,
+                        new SavedHosts(connection, directory),
                         BackupStatus.inform(read, directory, connection),
                         HostServices.witness(read).stream().toList(),
                         time);

@@ -3,6 +3,7 @@ package dev.pileus.model.health.survey;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.compare.MemberTraits;
+import dev.pileus.model.compare.NetworkTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -78,7 +79,10 @@ public final class IncrementalSurvey {
                 var facts = answers.getOrDefault(name, MemberFacts.NONE);
                 boolean told =
                         facts.version().isPresent()
-                                && facts.traits().filter(MemberTraits::isUnsettled).isEmpty();
+                                && (image.isRestricted()
+                                        || facts.traits()
+                                                .filter(MemberTraits::isUnsettled)
+                                                .isEmpty());
                 askedMembers.put(
                         name, new Asked(state(image, name, shared), now.plus(told ? AGE : RETRY)));
             }
@@ -97,6 +101,7 @@ public final class IncrementalSurvey {
                         .map(pool -> pool.name() + " " + pool.status())
                         .toList(),
                 image.definitions().networks().stream()
+                        .filter(NetworkTraits::isCompared)
                         .map(network -> List.of(network.name(), network.status(), network.config()))
                         .toList(),
                 image.instances().stream().anyMatch(Instance::isVirtualMachine));
