@@ -56,6 +56,13 @@ class FindingsInPlaceIT {
             assertThat(window.says("Fully operational")).isFalse();
             window.photographInAllLooks("finding-disk-inspector");
 
+            show(window, View.Place.MEMBERS);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(window.saidIn("#table-members"))
+                                    .contains("Pool data is unavailable"));
+            window.photograph("finding-disk-members");
+
             show(window, View.Place.STORAGE);
             window.awaitSaid("Unavailable on m2");
             assertThat(window.saidIn("#pool-usage")).contains("Unavailable");

@@ -178,7 +178,10 @@ class MemberLossIT {
             assertThat(window.card(member).message()).isEqualTo("Fully operational");
             await(member + " answers")
                     .atMost(NOTICED)
-                    .until(() -> window.texts("#card-" + member, ".member-condition").isEmpty());
+                    .untilAsserted(() ->
+                            assertThat(window.texts("#card-" + member, ".member-condition"))
+                                    // the disk of this computer may be nearly full
+                                    .allMatch(text -> text.startsWith("Pool ")));
         }
 
         /// Whether a colour is on the card of a member.

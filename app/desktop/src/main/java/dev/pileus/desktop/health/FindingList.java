@@ -1,6 +1,7 @@
 package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.health.Causes;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.FindingGroup;
@@ -57,6 +58,7 @@ final class FindingList {
     private final Map<Kind, Integer> unfolded = new HashMap<>();
 
     private Optional<HealthReport> report = Optional.empty();
+    private Optional<Causes> causes = Optional.empty();
 
     private record Kind(CheckCode code, Severity severity, boolean muted) {}
 
@@ -75,6 +77,7 @@ final class FindingList {
 
     void show(Optional<HealthReport> newest) {
         report = newest;
+        causes = newest.map(HealthReport::causes);
         draw();
     }
 
@@ -134,7 +137,8 @@ final class FindingList {
             HealthRows rows, Kind kind, FindingGroup group, Phrase note, boolean nested) {
         var remedy = group.first().remedy();
         var evidence =
-                report.map(known -> GroupEvidence.of(group, known)).orElseGet(group::evidence);
+                report.map(known -> GroupEvidence.of(group, known, causes.orElseThrow()))
+                        .orElseGet(group::evidence);
         var texts = Stream.of(group.headline(), evidence, note).map(messages::text).toList();
         var subjects =
                 group.findings().stream()
@@ -240,9 +244,10 @@ final class FindingList {
 
     /// Adds a group's effects, which would otherwise take the place of their muted causes.
     private List<Finding> withEffects(FindingGroup group) {
-        var causes = report.orElseThrow().causes();
         return group.findings().stream()
-                .flatMap(cause -> Stream.concat(Stream.of(cause), causes.effectsOf(cause).stream()))
+                .flatMap(cause ->
+                        Stream.concat(
+                                Stream.of(cause), causes.orElseThrow().effectsOf(cause).stream()))
                 .toList();
     }
 

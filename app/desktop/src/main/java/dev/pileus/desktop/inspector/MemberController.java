@@ -22,7 +22,6 @@ import dev.pileus.model.forecast.status.RoleTexts;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.health.PlacedFindings;
-import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.members.Replacements;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -115,10 +114,7 @@ final class MemberController {
     void show(MemberImage member, ClusterImage image) {
         var work = OwnWork.of(image);
         var standing = MemberStanding.of(member, work);
-        var entity = new Entity.Member(member.name());
-        var finding =
-                PlacedFindings.in(image).worst(entity).filter(_ -> standing.tone() == Tone.OK);
-        ToneStyle.paint(dot, finding.map(Placed::tone).orElse(standing.tone()));
+        ToneStyle.paint(dot, PlacedFindings.in(image).standing(member, work).tone());
         name.setText(member.name());
         status.setText(statusLine(member, standing));
         showSilence(member, work);
@@ -133,7 +129,7 @@ final class MemberController {
                 action.section() == Action.Section.MORE
                         || (Replacements.isOffered(image, member.name())
                                 && action.id().equals("member.edit")));
-        offers.offer(entity);
+        offers.offer(new Entity.Member(member.name()));
         busy = !MemberOperations.unfinished(image, member.name()).isEmpty();
         withdrawOutdatedYes();
         verdicts.take(image);

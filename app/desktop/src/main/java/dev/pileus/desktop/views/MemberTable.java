@@ -23,6 +23,7 @@ import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.health.PlacedFindings;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
@@ -200,7 +201,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
                 .map(member ->
                         new Row(
                                 member,
-                                MemberStanding.of(member, work),
+                                PlacedFindings.in(image).standing(member, work),
                                 Optional.ofNullable(known.get(member.name())),
                                 Optional.of(
                                                 Instances.of(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Tells which findings are only effects of another, so that a cause and its effects are shown and
 /// counted as one. An effect is no graver than its cause, and lies wholly within its places.
@@ -36,35 +37,60 @@ public final class Causes {
         }
     }
 
-    Causes(List<Finding> findings) {
-        var candidates = new HashMap<Entity, List<Finding>>();
-        for (var finding : findings) {
-            if (EFFECTS.containsKey(finding.code())) {
-                finding.entities()
-                        .forEach(entity ->
-                                candidates
-                                        .computeIfAbsent(entity, _ -> new ArrayList<>())
-                                        .add(finding));
-            }
+    private record Candidate(Finding finding, Set<Entity> entities) {
+        boolean explains(Finding effect) {
+            return EFFECTS.getOrDefault(finding.code(), Set.of()).contains(effect.code())
+                    && finding.severity().compareTo(effect.severity()) >= 0
+                    && (finding.code() != effect.code() || repeats(effect))
+                    && effect.places().stream()
+                            .map(Finding.Place::entity)
+                            .allMatch(entities::contains);
         }
-        for (var finding : findings) {
-            var nearby =
-                    finding.places().isEmpty()
-                            ? List.<Finding>of()
-                            : candidates.getOrDefault(
-                                    finding.places().getFirst().entity(), List.of());
-            nearby.stream()
-                    .filter(cause -> explains(cause, finding))
-                    .max(Comparator.comparingInt(cause -> cause.places().size()))
-                    .ifPresentOrElse(cause -> link(cause, finding), () -> independent.add(finding));
+
+        /// Returns whether a finding of the same check only names a pool or network for which this
+        /// one also knows the member.
+        private boolean repeats(Finding effect) {
+            return entities.size() > 1
+                    && effect.places().size() == 1
+                    && !(effect.places().getFirst().entity() instanceof Entity.Member);
         }
     }
 
-    private static boolean explains(Finding cause, Finding effect) {
-        return EFFECTS.getOrDefault(cause.code(), Set.of()).contains(effect.code())
-                && cause.severity().compareTo(effect.severity()) >= 0
-                && (cause.code() != effect.code() || cause.places().size() > effect.places().size())
-                && cause.entities().containsAll(effect.entities());
+    Causes(List<Finding> findings) {
+        var candidates = candidates(findings);
+        for (var finding : findings) {
+            var nearby =
+                    finding.places().isEmpty()
+                            ? null
+                            : candidates.get(finding.places().getFirst().entity());
+            if (nearby == null) {
+                independent.add(finding);
+                continue;
+            }
+            nearby.stream()
+                    .filter(cause -> cause.explains(finding))
+                    .max(Comparator.comparingInt(cause -> cause.entities().size()))
+                    .ifPresentOrElse(
+                            cause -> link(cause.finding(), finding),
+                            () -> independent.add(finding));
+        }
+    }
+
+    /// Returns the findings that can explain others, by each of their places.
+    private static Map<Entity, List<Candidate>> candidates(List<Finding> findings) {
+        var byEntity = new HashMap<Entity, List<Candidate>>();
+        for (var finding : findings) {
+            if (EFFECTS.containsKey(finding.code())) {
+                var entities =
+                        finding.places().stream()
+                                .map(Finding.Place::entity)
+                                .collect(Collectors.toSet());
+                var candidate = new Candidate(finding, entities);
+                entities.forEach(entity ->
+                        byEntity.computeIfAbsent(entity, _ -> new ArrayList<>()).add(candidate));
+            }
+        }
+        return byEntity;
     }
 
     private void link(Finding cause, Finding effect) {

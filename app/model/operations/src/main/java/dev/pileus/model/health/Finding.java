@@ -35,10 +35,6 @@ public record Finding(
     /// @param brief a few words that stand beside its name, such as "cannot start"
     public record Place(Entity entity, Phrase brief) {}
 
-    List<Entity> entities() {
-        return places.stream().map(Place::entity).toList();
-    }
-
     /// Returns the headline and the evidence as sentences.
     public Phrase message() {
         return Phrase.of("health.message", headline, evidence);

@@ -4,7 +4,10 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -65,6 +68,15 @@ public record PlacedFindings(Map<Entity, List<Placed>> byEntity) {
     /// Returns the most serious error or warning about a subject. A note colours nothing.
     public Optional<Placed> worst(Subject subject) {
         return serious(subject).findFirst();
+    }
+
+    /// Returns a member's standing, or its worst finding if the standing says that all is well.
+    public MemberStanding standing(MemberImage member, OwnWork work) {
+        var standing = MemberStanding.of(member, work);
+        return worst(new Entity.Member(member.name()))
+                .filter(_ -> standing.tone() == Tone.OK)
+                .map(placed -> new MemberStanding(placed.tone(), placed.brief()))
+                .orElse(standing);
     }
 
     /// Returns the most serious error or warning that says why an instance is down or cut off. It

@@ -118,7 +118,7 @@ class HealthReportTest {
         var report = cluster.report(HealthScene.NOW);
         return report.groups().stream()
                 .filter(group -> group.first().code() == CheckCode.PRIVILEGED)
-                .map(group -> said(GroupEvidence.of(group, report)))
+                .map(group -> said(GroupEvidence.of(group, report, report.causes())))
                 .findFirst()
                 .orElseThrow();
     }

@@ -55,6 +55,20 @@ class PlacedFindingsTest {
                 .containsExactly(tuple(CheckCode.AUTOSTART_FAILED, "db"));
     }
 
+    @Test
+    void aLostPoolDoesNotHideANetworkThatTheServerHasNotNamed() {
+        health.warn(Availability.POOL_WARNING, "new", "m2", "");
+        health.warn(Availability.NETWORK_WARNING, "new", "m2", "");
+        var lost = new Availability.Item("m2", Availability.Kind.POOL, "", "default");
+
+        assertThat(
+                        report(new Availability(Map.of(lost, Availability.State.UNAVAILABLE)))
+                                .causes()
+                                .independent())
+                .extracting(Finding::subject)
+                .containsExactly("pool@m2", "network@m2");
+    }
+
     private static Guest wasRunning(String name) {
         return Guest.stopped(name).on("m2").with(Instance.LAST_POWER, "RUNNING");
     }
@@ -69,7 +83,10 @@ class PlacedFindingsTest {
                 .containsExactly(CheckCode.NO_SPARE_VOTE, CheckCode.MEMBER_OFFLINE);
         assertThat(report.count(Severity.ERROR)).isOne();
         assertThat(briefs(report)).containsExactly("m3: m3 is offline");
-        assertThat(HealthScene.said(GroupEvidence.of(report.groups().getFirst(), report)))
+        assertThat(
+                        HealthScene.said(
+                                GroupEvidence.of(
+                                        report.groups().getFirst(), report, report.causes())))
                 .endsWith(" The database survives no further failure.");
     }
 
