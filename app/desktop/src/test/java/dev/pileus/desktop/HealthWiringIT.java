@@ -39,9 +39,11 @@ class HealthWiringIT {
                     ((Opening.Opened) window.services().connector().open(server.connection()))
                             .cluster();
             window.show(cluster);
+            window.resize(1440, 1300); // the muted findings come last
 
             window.click("#nav-health");
             window.awaitSaid("Privileged containers: 60");
+            window.awaitSaid("This computer has no backup of the cluster");
             window.click(".finding-PRIVILEGED .health-fold");
             window.awaitSaid("Show 25 more of 35");
             window.photograph("health-many");
@@ -60,7 +62,7 @@ class HealthWiringIT {
                             .health();
             assertThat(elsewhere.muted()).hasSize(60);
             window.click(".finding-PRIVILEGED .health-unmute");
-            window.awaitSaid("60 warnings.");
+            window.awaitSaid("60 warnings, 1 note.");
         }
     }
 }

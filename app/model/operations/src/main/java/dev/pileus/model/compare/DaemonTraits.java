@@ -3,6 +3,7 @@ package dev.pileus.model.compare;
 import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.compare.Trait.Kind;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ public final class DaemonTraits {
     public static MemberTraits of(Server member, ClusterImage image) {
         var traits = new DaemonTraits();
         traits.addSoftware(member.environment());
-        traits.addStorageDrivers(member.environment(), image);
+        traits.addStorageDrivers(member, image);
         boolean showsKeys = member.config().containsKey(ALWAYS_SET);
         if (showsKeys) {
             MemberConfigs.own(member.config()).forEach(traits::addKey);
@@ -71,10 +72,8 @@ public final class DaemonTraits {
     }
 
     /// Adds only the drivers of existing pools.
-    private void addStorageDrivers(ServerEnvironment software, ClusterImage image) {
-        var versions = new HashMap<String, String>();
-        software.storageSupportedDrivers()
-                .forEach(driver -> versions.put(driver.name(), driver.version()));
+    private void addStorageDrivers(Server member, ClusterImage image) {
+        var versions = Capabilities.of(member).storage().storageDriverVersions();
         if (!versions.isEmpty()) {
             for (var pool : image.definitions().pools()) {
                 add(

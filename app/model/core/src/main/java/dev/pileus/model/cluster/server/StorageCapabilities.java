@@ -5,8 +5,10 @@ import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
 import dev.pileus.api.StoragePool;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The part of [Capabilities] about pools, volumes and buckets.
 public final class StorageCapabilities {
@@ -35,6 +37,14 @@ public final class StorageCapabilities {
         return server.environment().storageSupportedDrivers().stream()
                 .map(StorageDriver::name)
                 .toList();
+    }
+
+    /// Returns the version of each of those drivers; empty if the server reports none.
+    public Map<String, String> storageDriverVersions() {
+        return server.environment().storageSupportedDrivers().stream()
+                .collect(
+                        Collectors.toMap(
+                                StorageDriver::name, StorageDriver::version, (first, _) -> first));
     }
 
     /// Returns the supported storage drivers that need only local storage, the preferred one first.
