@@ -8,6 +8,7 @@ import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,7 +109,9 @@ final class EntityTable<T> {
                 if (optional.contains(column.id())) {
                     fit.setBlank(
                             shown,
-                            values.stream().allMatch(one -> column.raw().apply(one).isEmpty()));
+                            values.stream()
+                                    .map(column.text())
+                                    .allMatch(Phrase.verbatim("")::equals));
                 }
             });
             // Starts from the previous order if only values have changed: metrics change every few

@@ -49,6 +49,18 @@ class MemberTableIT {
     }
 
     @Test
+    void showsLoadAndUptimeWhereTheMembersReportThem() {
+        try (var console = SampleConsole.usual(settings)) {
+            console.show(SampleCluster.image());
+            console.click("#nav-members");
+
+            console.awaitSaid("41 days");
+            assertThat(console.saidIn("#table-members")).contains("LOAD", "UPTIME");
+            console.photograph("members-figures");
+        }
+    }
+
+    @Test
     void ofAThousandMembersOnlyThoseInSightAreAssessed() {
         try (var console = SampleConsole.usual(settings)) {
             console.show(scene(1000).running("m990", "web").image());

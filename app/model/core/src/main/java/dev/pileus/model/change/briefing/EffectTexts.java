@@ -133,7 +133,8 @@ public final class EffectTexts {
                             counts,
                             names.size(),
                             Phrase.firstOf(names, MOST_NAMED, ", "));
-            sentences.add(new Phrase.Told(new Capitalized(sentence)));
+            boolean hasNoun = subjects(alike).contains(Affected.DATABASE);
+            sentences.add(hasNoun ? new Phrase.Told(new Capitalized(sentence)) : sentence);
             red += alike.getFirst().tone() == Tone.DANGER ? 1 : 0;
         }
         if (!warnings.isEmpty() && warnings.getFirst().tone() == Tone.DANGER) {
@@ -152,7 +153,8 @@ public final class EffectTexts {
                 .orElse(items.getLast());
     }
 
-    /// A sentence that may begin with a noun, such as "the database", instead of a number.
+    /// A sentence that may begin with "the database". Others begin with a number, or with a name,
+    /// whose case must stay.
     private record Capitalized(Phrase sentence) implements Function<Messages, String> {
         @Override
         public String apply(Messages messages) {

@@ -103,6 +103,16 @@ class BriefingTest {
                 .isEqualTo("Anything left on m1 may be lost.");
     }
 
+    @Test
+    void aHeadlineKeepsTheCaseOfAName() {
+        var effects = List.of(Effect.remains(Affected.Type.MEMBER.named("node5")));
+
+        assertThat(
+                        new Messages(Language.JAPANESE, Clock.systemUTC())
+                                .text(Briefing.of(effects, List.of(), ENGLISH).headline()))
+                .startsWith("node5 ");
+    }
+
     @ParameterizedTest
     @EnumSource
     void hasAHeadlineForEachKindAndSubject(Language language) {
