@@ -22,6 +22,7 @@ import dev.pileus.model.forecast.status.RoleTexts;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.members.Replacements;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -114,7 +115,12 @@ final class MemberController {
     void show(MemberImage member, ClusterImage image) {
         var work = OwnWork.of(image);
         var standing = MemberStanding.of(member, work);
-        ToneStyle.paint(dot, PlacedFindings.in(image).standing(member, work).tone());
+        ToneStyle.paint(
+                dot,
+                PlacedFindings.in(image)
+                        .worst(member.name(), standing)
+                        .map(Placed::tone)
+                        .orElse(standing.tone()));
         name.setText(member.name());
         status.setText(statusLine(member, standing));
         showSilence(member, work);

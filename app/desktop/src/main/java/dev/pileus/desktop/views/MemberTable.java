@@ -24,6 +24,7 @@ import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.health.PlacedFindings;
+import dev.pileus.model.health.PlacedFindings.Placed;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
@@ -51,6 +52,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     record Row(
             MemberImage image,
             MemberStanding standing,
+            Optional<Placed> finding,
             Optional<MemberHost> host,
             Optional<Instances> instances,
             Optional<RebootAnswers.Cell> reboot) {
@@ -95,7 +97,8 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     public List<Column<Row>> columns() {
         return List.of(
                 Column.<Row>of("name", row -> row.image().name())
-                        .dotted(row -> row.standing().tone()),
+                        .dotted(row ->
+                                row.finding().map(Placed::tone).orElse(row.standing().tone())),
                 Column.word("status", row -> row.standing().name(), row -> row.member().status()),
                 MemberColumns.roles(),
                 MemberColumns.load(),
@@ -119,8 +122,12 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
                 Column.word("message", MemberTable::message, row -> row.member().message()));
     }
 
-    /// Leaves out the message of a member that is online and answers, which says no more than that.
+    /// Returns a member's finding, or else the server's message, unless that only says that it is
+    /// online.
     private static Phrase message(Row row) {
+        if (row.finding().isPresent()) {
+            return row.finding().get().brief();
+        }
         return row.image().answers() && row.image().condition() == MemberStatus.ONLINE
                 ? Phrase.verbatim("")
                 : States.message(row.image());
@@ -175,9 +182,9 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
         return List.of(
                 "kernel",
                 "groups",
-                "message",
                 "storage",
                 "version",
+                "message",
                 "domain",
                 "uptime",
                 "load",
@@ -201,7 +208,9 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
                 .map(member ->
                         new Row(
                                 member,
-                                PlacedFindings.in(image).standing(member, work),
+                                MemberStanding.of(member, work),
+                                PlacedFindings.in(image)
+                                        .worst(member.name(), MemberStanding.of(member, work)),
                                 Optional.ofNullable(known.get(member.name())),
                                 Optional.of(
                                                 Instances.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.forecast.Scene;

@@ -4,9 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Phrase;
@@ -70,13 +68,10 @@ public record PlacedFindings(Map<Entity, List<Placed>> byEntity) {
         return serious(subject).findFirst();
     }
 
-    /// Returns a member's standing, or its worst finding if the standing says that all is well.
-    public MemberStanding standing(MemberImage member, OwnWork work) {
-        var standing = MemberStanding.of(member, work);
-        return worst(new Entity.Member(member.name()))
-                .filter(_ -> standing.tone() == Tone.OK)
-                .map(placed -> new MemberStanding(placed.tone(), placed.brief()))
-                .orElse(standing);
+    /// Returns the worst finding about a member, unless its standing already says that something is
+    /// amiss.
+    public Optional<Placed> worst(String member, MemberStanding standing) {
+        return worst(new Entity.Member(member)).filter(_ -> standing.tone() == Tone.OK);
     }
 
     /// Returns the most serious error or warning that says why an instance is down or cut off. It
