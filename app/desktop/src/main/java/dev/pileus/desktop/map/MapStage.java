@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.EdgeLine.Edge;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.members.tokens.ExpectedMember;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -163,8 +164,18 @@ final class MapStage extends Region {
         }
     }
 
+    /// Zooms around the card that is nearest to the middle, which may itself be empty.
     void zoom(double factor) {
-        lookThrough(camera.zoomed(factor, new Point2D(getWidth() / 2, getHeight() / 2)));
+        var middle = new Point2D(getWidth() / 2, getHeight() / 2);
+        var pivot =
+                layout.places().stream()
+                        .map(place -> camera.toScreen(place.bounds()))
+                        .map(card ->
+                                new Point2D(
+                                        Math.clamp(middle.getX(), card.getMinX(), card.getMaxX()),
+                                        Math.clamp(middle.getY(), card.getMinY(), card.getMaxY())))
+                        .min(Comparator.comparingDouble(middle::distance));
+        lookThrough(camera.zoomed(factor, pivot.orElse(middle)));
     }
 
     /// Repaints the members and instances on the map after the colour palette has changed.

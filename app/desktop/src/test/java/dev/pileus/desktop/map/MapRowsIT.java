@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SceneRobot;
@@ -108,6 +109,20 @@ class MapRowsIT {
         assertThat(window.texts("#card-node3 .instance-row .row-note")).containsOnly("Unknown");
         assertThat(window.texts("#card-node1 .needed")).containsExactly("needed for quorum");
         assertThat(window.texts("#map-summary")).containsExactly("3 members · 10 instances");
+    }
+
+    @Test
+    void zoomingInKeepsACardInSight() {
+        var names = IntStream.rangeClosed(1, 100).mapToObj(number -> "m" + number).toList();
+        var scene = Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new));
+        names.forEach(
+                name -> scene.member(name, "failure_domain", "rack-" + names.indexOf(name) % 20));
+        window.show(scene.image());
+
+        robot.clickOn("#zoom");
+
+        await().untilAsserted(
+                        () -> assertThat(window.texts(".member-card .member-name")).isNotEmpty());
     }
 
     @Test
