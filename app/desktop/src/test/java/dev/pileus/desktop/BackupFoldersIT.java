@@ -31,7 +31,7 @@ class BackupFoldersIT {
             window.click("#nav-backups");
             window.awaitSaid("Keep a copy outside the cluster");
             window.robot().type(KeyCode.F1);
-            window.awaitSaid("Backups in the window");
+            window.awaitSaid("In the window");
             window.click("#help-close");
 
             backups.openIn(window);

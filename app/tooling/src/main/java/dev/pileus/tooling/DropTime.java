@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.OptionalDouble;
 import javafx.animation.AnimationTimer;
 import javafx.event.EventType;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
@@ -26,6 +27,9 @@ final class DropTime extends AnimationTimer {
 
     /// The frames after which a plan that has not appeared counts as missing.
     private static final int PATIENCE = 3600;
+
+    /// A point in the heading of a card.
+    private static final Point2D GRIP = new Point2D(60, 20);
 
     private final ConsoleDriver.Session session;
     private final OptionalDouble listing;
@@ -64,13 +68,20 @@ final class DropTime extends AnimationTimer {
         }
     }
 
+    /// Picks up the card whose heading is nearest to the middle, since others may be out of sight.
     private void pickUp() {
+        var stage = node(".map-stage");
+        var middle =
+                stage.localToScene(
+                        stage.getLayoutBounds().getCenterX(), stage.getLayoutBounds().getCenterY());
         var card =
-                session.scene().getRoot().lookupAll(".member-card").stream()
+                stage.lookupAll(".member-card").stream()
                         .filter(Node::isVisible)
-                        .min(Comparator.comparing(Node::getId))
+                        .min(
+                                Comparator.comparingDouble(
+                                        shown -> shown.localToScene(GRIP).distance(middle)))
                         .orElseThrow();
-        MouseInput.fire(card, MouseEvent.MOUSE_PRESSED, 60, 20);
+        MouseInput.fire(card, MouseEvent.MOUSE_PRESSED, GRIP.getX(), GRIP.getY());
         onTray(MouseEvent.MOUSE_DRAGGED);
     }
 
