@@ -33,7 +33,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Stops instances in every way, and expects that only the one that nobody has asked for is kept.
+/// Stops instances in every way, and expects that only the stops without a request are kept.
 class UnaskedStopWatchIT {
     private static final ClusterOptions OPTIONS = ClusterOptions.size(3);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
