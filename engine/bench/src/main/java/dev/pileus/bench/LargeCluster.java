@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
@@ -45,6 +46,7 @@ public final class LargeCluster {
     private static final int DOMAINS = 20;
     private static final int WARM_UP = 300;
     private static final int PIECE = 16_384;
+    private static final Pattern TARGET = Pattern.compile("[?&]target=(\\w+)");
     private static final List<String> POOLS = List.of("default", "fast", "archive");
 
     private static final String ID_MAP =
@@ -72,7 +74,6 @@ public final class LargeCluster {
         instanceLists = List.of(envelope(all), envelope(all.subList(1, instances)));
         answers =
                 Map.ofEntries(
-                        answer("/1.0", server()),
                         answer("/1.0/cluster", Map.of("server_name", "m1", "enabled", true)),
                         answer(
                                 "/1.0/cluster/members",
@@ -192,7 +193,7 @@ public final class LargeCluster {
                         Map.of("type", "sync", "status_code", 200, "metadata", metadata));
     }
 
-    private static Map<String, Object> server() {
+    private static Map<String, Object> server(String member) {
         return Map.of(
                 "api_version",
                 "1.0",
@@ -206,7 +207,7 @@ public final class LargeCluster {
                 Map.of(
                         "server", "incus",
                         "server_version", "6.0.4",
-                        "server_name", "m1",
+                        "server_name", member,
                         "server_clustered", true));
     }
 
@@ -310,12 +311,20 @@ public final class LargeCluster {
                 POOLS.stream().collect(Collectors.toMap(name -> name, _ -> usage)));
     }
 
+    /// Returns the member that a request is meant for.
+    private static String target(HttpExchange exchange) {
+        var named = TARGET.matcher(exchange.getRequestURI().toString());
+        return named.find() ? named.group(1) : "m1";
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath().replaceFirst("/(web-|m)\\d+/", "/NAME/");
         var body =
-                path.equals("/1.0/instances")
-                        ? instanceLists.get(listed.getAndIncrement() % 2)
-                        : answers.getOrDefault(path, envelope(List.of()));
+                switch (path) {
+                    case "/1.0" -> envelope(server(target(exchange)));
+                    case "/1.0/instances" -> instanceLists.get(listed.getAndIncrement() % 2);
+                    default -> answers.getOrDefault(path, envelope(List.of()));
+                };
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);
         try (var output = exchange.getResponseBody()) {
