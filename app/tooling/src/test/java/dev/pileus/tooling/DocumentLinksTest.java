@@ -2,12 +2,12 @@ package dev.pileus.tooling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.text.GuidePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,12 +55,10 @@ class DocumentLinksTest {
         return broken;
     }
 
-    /// Returns the anchors that GitHub derives from the headings.
     private static List<String> anchors(Path document) throws IOException {
         return Files.readAllLines(document).stream()
                 .filter(line -> line.startsWith("#"))
-                .map(line -> line.replaceAll("[^\\p{L}\\p{N} _-]", "").strip())
-                .map(heading -> heading.toLowerCase(Locale.ROOT).replace(' ', '-'))
+                .map(line -> new GuidePage.Heading(line).anchor())
                 .toList();
     }
 }

@@ -5,34 +5,41 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.GuidePage;
 import dev.pileus.model.text.Messages;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 
 /// Draws the pages of the guide, and follows the links between them.
-final class GuideView extends VBox {
+final class GuideView extends ScrollPane {
     static final String CONTENTS = "README.md";
+
+    /// Matches a link to a page in the same folder, to one of its headings, or to one of this page.
+    private static final Pattern IN_GUIDE = Pattern.compile("([^/#]+\\.md)?(#.+)?");
 
     private final Messages messages;
     private final Function<String, Optional<String>> files;
-    private final Runnable turned;
+    private final VBox content = new VBox(12);
+    private final Map<String, Node> headings = new HashMap<>();
+    private String page = CONTENTS;
 
-    /// Creates the view and shows the guide's table of contents.
+    /// Creates the view and shows a page.
     ///
     /// @param files reads a file such as `en/map.md`; empty if there is none
-    /// @param turned runs whenever a page was opened
-    GuideView(Messages messages, Function<String, Optional<String>> files, Runnable turned) {
-        super(12);
+    GuideView(Messages messages, Function<String, Optional<String>> files, String first) {
         this.messages = messages;
         this.files = files;
-        this.turned = turned;
-        show(CONTENTS);
+        setContent(content);
+        show(first);
     }
 
     /// Reads a file of the guide that is packaged with the console.
@@ -40,10 +47,23 @@ final class GuideView extends VBox {
         return PackagedText.find(GuideView.class, "/guide/" + file);
     }
 
-    void show(String page) {
+    /// Opens the target of a link, such as `map.md`, `map.md#keys` or `#keys`.
+    void show(String target) {
+        var parts = target.split("#", 2);
+        page = parts[0].isEmpty() ? page : parts[0];
         var text = read(page).orElseGet(() -> messages.text("shell.help.missing"));
-        getChildren().setAll(GuidePage.parse(text).blocks().stream().map(this::block).toList());
-        turned.run();
+        headings.clear();
+        content.getChildren()
+                .setAll(GuidePage.parse(text).blocks().stream().map(this::block).toList());
+        setVvalue(0);
+        var heading = parts.length > 1 ? headings.get(parts[1]) : null;
+        if (heading != null) {
+            applyCss();
+            layout();
+            // Comes from the end of the page, so that the heading stops at the top.
+            setVvalue(1);
+            FocusScroll.reveal(heading);
+        }
     }
 
     private Optional<String> read(String page) {
@@ -52,9 +72,10 @@ final class GuideView extends VBox {
 
     private Node block(GuidePage.Block block) {
         return switch (block) {
-            case GuidePage.Heading(var text) -> {
-                var heading = Widgets.label(text, "empty-title");
-                yield heading;
+            case GuidePage.Heading heading -> {
+                var label = Widgets.label(heading.text(), "empty-title");
+                headings.put(heading.anchor(), label);
+                yield label;
             }
             case GuidePage.Paragraph paragraph -> flow(paragraph);
             case GuidePage.Table(var rows) -> table(rows);
@@ -79,11 +100,10 @@ final class GuideView extends VBox {
     }
 
     private Node span(GuidePage.Span span) {
-        var page = span.target().split("#", 2)[0];
-        if (span.style() == GuidePage.Style.LINK && page.endsWith(".md") && !page.contains("/")) {
+        if (span.style() == GuidePage.Style.LINK && IN_GUIDE.matcher(span.target()).matches()) {
             var link = new Hyperlink(span.text());
-            link.setId("guide-" + page.replace(".md", ""));
-            link.setOnAction(_ -> show(page));
+            link.setId("guide-" + span.target().replace(".md", "").replace("#", "-"));
+            link.setOnAction(_ -> show(span.target()));
             return link;
         }
         var text = new Text(span.text());

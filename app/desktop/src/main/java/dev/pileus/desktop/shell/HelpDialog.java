@@ -41,20 +41,17 @@ final class HelpDialog {
 
     static Content guide(Shell shell, Function<String, Optional<String>> files, String page) {
         return (messages, _) -> {
-            var scroll = new ScrollPane();
             var view =
                     new GuideView(
                             messages,
                             files.andThen(text -> text.map(shell.look().workstation()::renameKeys)),
-                            () -> scroll.setVvalue(0));
-            view.show(page);
-            scroll.setContent(view);
+                            page);
             var contents =
                     Widgets.button(
                             "help-contents",
                             messages.text("shell.help.contents"),
                             () -> view.show(GuideView.CONTENTS));
-            return card(shell, messages, "shell.help.guide", scroll, contents);
+            return card(shell, messages, "shell.help.guide", view, contents);
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleActions;
@@ -25,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.Button;
@@ -302,6 +304,37 @@ class FrameIT {
 
         console.click("#help-contents");
         assertThat(console.shows("#guide-maintenance")).isTrue();
+    }
+
+    @Test
+    void aLinkOfTheGuideLeadsToItsHeading() {
+        var filler = "Text.\n\n".repeat(60);
+        var pages =
+                Map.of(
+                        "en/README.md",
+                        "[There](far.md#the-middle)",
+                        "en/far.md",
+                        "# Far\n" + filler + "## The middle\n[Up](#far)\n\n" + filler);
+        var guide = HelpDialog.guide(console.shell(), file -> Optional.ofNullable(pages.get(file)));
+        Desktop.act(() -> console.shell().dialog().set(Optional.of(guide)));
+        Desktop.settle();
+
+        console.click("#guide-far-the-middle");
+        assertThat(distanceFromTheTop("The middle")).isCloseTo(0, within(8.0));
+
+        console.click("#guide--far");
+        assertThat(distanceFromTheTop("Far")).isCloseTo(0, within(8.0));
+    }
+
+    private double distanceFromTheTop(String heading) {
+        Desktop.settle();
+        var view = console.find(".dialog-scroll", GuideView.class);
+        return FxThread.ask(() ->
+                view.lookupAll(".empty-title").stream()
+                        .filter(label -> heading.equals(((Labeled) label).getText()))
+                        .map(label -> view.sceneToLocal(label.localToScene(0, 0)).getY())
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private static Optional<String> source(String file) {

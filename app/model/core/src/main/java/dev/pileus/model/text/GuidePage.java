@@ -3,6 +3,7 @@ package dev.pileus.model.text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,7 +22,13 @@ public record GuidePage(List<Block> blocks) {
     /// A heading, a paragraph or a table.
     public sealed interface Block {}
 
-    public record Heading(String text) implements Block {}
+    public record Heading(String text) implements Block {
+        /// Returns the name by which a link reaches this heading, as GitHub derives it.
+        public String anchor() {
+            var words = text.replaceAll("[^\\p{L}\\p{N} _-]", "").strip();
+            return words.toLowerCase(Locale.ROOT).replace(' ', '-');
+        }
+    }
 
     /// A paragraph, a list item with its bullet or number, or a line of code.
     public record Paragraph(List<Span> spans) implements Block {}
