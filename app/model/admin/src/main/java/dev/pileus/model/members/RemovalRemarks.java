@@ -96,6 +96,7 @@ final class RemovalRemarks {
         if (!removal.data().volumesKnown()) {
             cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
         }
+        removal.votes().crowded().map(this::crowding).ifPresent(cautions::add);
         if (removal.answers()) {
             removal.evacuation()
                     .map(forecast ->
@@ -122,6 +123,13 @@ final class RemovalRemarks {
             }
         }
         return cautions;
+    }
+
+    private Remark crowding(String domain) {
+        return new Remark(
+                Tone.CAUTION,
+                Phrase.of("members.remove.crowded", domain),
+                Phrase.of("members.remove.crowded.detail"));
     }
 
     /// Returns a remark on the images stored only on this member; empty if there are none.

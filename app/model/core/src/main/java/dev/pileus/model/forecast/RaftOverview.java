@@ -24,7 +24,7 @@ public record RaftOverview(
                     voter.isSilent() ? quorum.holds() : quorum.state() == Quorum.State.SAFE;
             if (voter.member().isVoter() && replaceable) {
                 new VoterGuard(image, voter.name())
-                        .successor(true)
+                        .successorWithoutHandover(true)
                         .ifPresent(next ->
                                 successors
                                         .computeIfAbsent(next.name(), _ -> new ArrayList<>())

@@ -54,6 +54,42 @@ public record VoterGuard(ClusterImage image, String member) {
                                         one -> !one.member().failureDomain().equals(domain)));
     }
 
+    /// Returns the member that would be promoted after the voter has failed or was removed, and so
+    /// has handed nothing over.
+    ///
+    /// @param staysMember whether the voter has failed, and is not removed
+    public Optional<MemberImage> successorWithoutHandover(boolean staysMember) {
+        if (!image.capabilities().cluster().promotesLastCandidate()) {
+            return successor(staysMember);
+        }
+        return promotable(staysMember)
+                .filter(VoterGuard::isUsable)
+                .min(
+                        Comparator.comparing((MemberImage one) -> otherVotersBeside(one) == 0)
+                                .thenComparing(one -> one.member().isStandby()));
+    }
+
+    /// Returns the successor's failure domain if it would hold a majority of the votes, and holds
+    /// none now.
+    public Optional<String> crowdedBy(MemberImage successor) {
+        var domain = successor.member().failureDomain();
+        int votes = image.voters().size();
+        long before = image.voters().stream().filter(one -> isIn(domain, one)).count();
+        boolean crowds = otherVotersBeside(successor) + 1 > votes / 2 && before <= votes / 2;
+        return Optional.of(domain).filter(_ -> crowds && votes > 1);
+    }
+
+    private long otherVotersBeside(MemberImage candidate) {
+        return image.voters().stream()
+                .filter(one -> !one.name().equals(member))
+                .filter(one -> isIn(candidate.member().failureDomain(), one))
+                .count();
+    }
+
+    private static boolean isIn(String domain, MemberImage member) {
+        return member.member().failureDomain().equals(domain);
+    }
+
     /// Returns the other members that answer and whose roles allow a vote, those in maintenance
     /// included.
     Stream<MemberImage> promotable(boolean staysMember) {

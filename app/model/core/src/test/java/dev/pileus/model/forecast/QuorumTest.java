@@ -93,6 +93,25 @@ class QuorumTest {
     }
 
     @Test
+    void knowsThatNewerIncusGivesARemovedVoteToACrowdedDomain() {
+        assertThat(votesAfterRemovalInRacks(scene(Software.INCUS_6_0_4, 5)))
+                .extracting(RemovalForecast.Votes::successor, RemovalForecast.Votes::crowded)
+                .containsExactly(Optional.of("m4"), Optional.empty());
+        var newer = scene(Software.INCUS_NEWEST, 5).extension("backup_override_config");
+        assertThat(votesAfterRemovalInRacks(newer))
+                .extracting(RemovalForecast.Votes::successor, RemovalForecast.Votes::crowded)
+                .containsExactly(Optional.of("m5"), Optional.of("rack1"));
+    }
+
+    private static RemovalForecast.Votes votesAfterRemovalInRacks(Scene scene) {
+        var racks = List.of("rack1", "rack2", "rack3", "rack3", "rack1");
+        for (int index = 0; index < racks.size(); index++) {
+            scene.member("m" + (index + 1), "failure_domain", racks.get(index));
+        }
+        return RemovalForecast.of(scene.image(), "m3", Optional.of(Map.of()), "").votes();
+    }
+
+    @Test
     void admitsWhatItDoesNotKnow() {
         var silent = scene(Software.INCUS_6_0_4, 3).interrupted(new Trouble.NoAnswer("silence"));
 

@@ -38,6 +38,12 @@ public final class ClusterCapabilities {
                 || (server.product() == Product.INCUS && server.has("backup_override_config"));
     }
 
+    /// Returns whether a vote that was not handed over goes to the last candidate instead of the
+    /// first: to a spare, in a failure domain that has a voter (Incus 6.0.6, 6.17; seen on 7.0.2).
+    public boolean promotesLastCandidate() {
+        return server.product() == Product.INCUS && server.has("backup_override_config");
+    }
+
     /// Returns whether several members can be evacuated or restored at once, which LXD 6.8 and
     /// later refuse. No extension announces that.
     public boolean maintainsMembersAtOnce() {

@@ -47,7 +47,9 @@ public record RemovalForecast(
     /// @param after the quorum once the cluster has rebalanced its database roles
     /// @param successor the member that is likeliest to be promoted in its place; empty if it is
     ///   not a voter or no member is eligible
-    public record Votes(Quorum before, Quorum after, Optional<String> successor) {}
+    /// @param crowded the failure domain to which the successor would give a majority of the votes
+    public record Votes(
+            Quorum before, Quorum after, Optional<String> successor, Optional<String> crowded) {}
 
     /// Predicts the removal of a member.
     ///

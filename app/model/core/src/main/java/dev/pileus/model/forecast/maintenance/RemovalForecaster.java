@@ -59,7 +59,7 @@ record RemovalForecaster(ClusterImage image, String member) {
                 new InstancePrediction(image).rescuable(member),
                 data,
                 image.server().environment().serverName().equals(member),
-                new RemovalForecast.Votes(Quorum.of(image), roles.afterwards(), successor()),
+                votes(roles),
                 obstacles,
                 dependencies);
     }
@@ -82,14 +82,20 @@ record RemovalForecaster(ClusterImage image, String member) {
         return others;
     }
 
-    private Optional<String> successor() {
+    private RemovalForecast.Votes votes(RoleForecast roles) {
         var now = Quorum.of(image);
-        return image.member(member)
-                .filter(found -> found.member().isVoter() && now.holds())
-                .filter(_ ->
-                        image.members().size() > RoleForecast.LEAST_FOR_VOTERS || now.voters() == 1)
-                .flatMap(_ -> new VoterGuard(image, member).successor(false))
-                .map(MemberImage::name);
+        var guard = new VoterGuard(image, member);
+        boolean refills =
+                image.members().size() > RoleForecast.LEAST_FOR_VOTERS || now.voters() == 1;
+        var successor =
+                image.member(member)
+                        .filter(found -> found.member().isVoter() && now.holds() && refills)
+                        .flatMap(_ -> guard.successorWithoutHandover(false));
+        return new RemovalForecast.Votes(
+                now,
+                roles.afterwards(),
+                successor.map(MemberImage::name),
+                successor.flatMap(guard::crowdedBy));
     }
 
     private static List<InstanceKey> staying(EvacuationForecast evacuation) {
