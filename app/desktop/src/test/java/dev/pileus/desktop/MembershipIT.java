@@ -164,6 +164,7 @@ class MembershipIT {
             if (!(cluster instanceof LxdCluster)) {
                 assertThat(cluster.client("list", "-f", "csv", "-c", "nsL"))
                         .matches("w1,RUNNING,m[123]");
+                assertThat(cluster.client("config", "show", "w1")).doesNotContain("origin");
                 cluster.client("delete", "w1", "--force");
             }
             if (movesVolumes) {

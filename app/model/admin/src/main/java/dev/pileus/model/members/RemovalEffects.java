@@ -25,11 +25,7 @@ record RemovalEffects(RemovalPlan plan, ClusterImage image) {
         var effects =
                 new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
         if (removal.answers()) {
-            effects.add(
-                    isEmpty()
-                            ? Effect.of(Kind.NOTE, member(), "members.effect.empty")
-                            : Effect.remains(member())
-                                    .because(Phrase.of("members.effect.storage")));
+            effects.add(deletedPools());
             for (var move : removal.data().volumes()) {
                 move.target()
                         .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
@@ -40,16 +36,21 @@ record RemovalEffects(RemovalPlan plan, ClusterImage image) {
         return effects;
     }
 
-    /// Returns whether the member is known to hold no instance, no volume and no image's only copy.
-    private boolean isEmpty() {
+    /// Returns a possible loss only if it is not known what the member stores.
+    private Effect deletedPools() {
         var removal = plan.forecast();
         var data = removal.data();
-        return image.member(removal.member()).isPresent()
-                && Doubt.aboutInstances(image, List.of()).isEmpty()
-                && image.instancesOn(removal.member()).isEmpty()
-                && data.volumesKnown()
-                && data.volumes().isEmpty()
-                && data.images().isEmpty();
+        boolean known =
+                image.member(removal.member()).isPresent()
+                        && Doubt.aboutInstances(image, List.of()).isEmpty()
+                        && data.volumesKnown()
+                        && data.images().isEmpty();
+        if (!known) {
+            return Effect.remains(member()).because(Phrase.of("members.effect.storage"));
+        }
+        boolean empty = image.instancesOn(removal.member()).isEmpty() && data.volumes().isEmpty();
+        return Effect.of(
+                Kind.NOTE, member(), empty ? "members.effect.empty" : "members.effect.emptied");
     }
 
     /// Returns what a removal by force loses; empty for a member that answers.

@@ -205,6 +205,11 @@ public record RemovalPlan(
                 .isPresent();
     }
 
+    @Override
+    public boolean leadsWithTable() {
+        return forecast.evacuation().isPresent();
+    }
+
     /// Shows one row per evacuated instance in place of the single evacuation step.
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {

@@ -3,6 +3,7 @@ package dev.pileus.model.members;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -105,6 +106,10 @@ final class RemovalTasks {
                 if (!force) {
                     context.readBack().note(Phrase.of("members.remove.unanswered", member));
                 }
+            }
+            // A member that is removed by force may be replaced, and then restored.
+            if (!force) {
+                PlacementKeys.afterRemoval(context, member);
             }
         }
 

@@ -3,6 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
@@ -83,6 +84,34 @@ public final class PlacementKeys {
                                         config.compute(name, (_, _) -> before.config().get(name))));
     }
 
+    /// Removes the origin of the instances that have left a removed member, since no later restore
+    /// would bring them back from an evacuation; blocks.
+    public static void afterRemoval(StepContext context, String member) {
+        var instances = context.server().instances();
+        try {
+            for (var away : Origins.away(instances.list(), member)) {
+                var read = instances.get(away.project(), away.name());
+                var config = new HashMap<>(read.value().config());
+                config.keySet().removeAll(List.of(Instance.EVACUATE_ORIGIN, Origins.OWN_KEY));
+                update(context, read, config);
+            }
+        } catch (ClientException | FailedException _) {
+            context.readBack().note(Phrase.of("members.remove.origins", member));
+        }
+    }
+
+    private static void update(
+            StepContext context, Versioned<Instance> read, Map<String, String> config) {
+        var key = InstanceKey.of(read.value());
+        var update = read.value().writable().withConfig(config);
+        context.uncancellable()
+                .finish(
+                        context.server()
+                                .instances()
+                                .update(key.project(), key.name(), update, read.etag()),
+                        UPDATE_TIMEOUT);
+    }
+
     /// Reports a failure as a finding, since a retry of the step would restore again.
     private static void mend(
             StepContext context, InstanceKey key, Consumer<Map<String, String>> change) {
@@ -99,12 +128,7 @@ public final class PlacementKeys {
                 config.remove(Instance.CLUSTER_GROUP);
             }
             if (!config.equals(restored.config())) {
-                var update = restored.writable().withConfig(config);
-                context.uncancellable()
-                        .finish(
-                                server.instances()
-                                        .update(key.project(), key.name(), update, read.etag()),
-                                UPDATE_TIMEOUT);
+                update(context, read, config);
             }
             report(context, restored, config);
         } catch (ClientException | FailedException failure) {
