@@ -7,6 +7,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.health.FindingGroup;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Severity;
@@ -87,6 +88,8 @@ final class HealthAlerts {
         if (now.link() instanceof Link.Interrupted) {
             var shutdown = OwnWork.of(now).shutdown().map(record -> record.headline());
             shell.worstFinding().set(shutdown.or(() -> Optional.of(LOST)));
+        } else if (wasConnected && Doubt.aboutMemberList(now).contains(new Doubt.Outdated())) {
+            shell.worstFinding().set(Optional.of(Phrase.of("shell.title.silent")));
         } else {
             shell.worstFinding().set(worst);
         }

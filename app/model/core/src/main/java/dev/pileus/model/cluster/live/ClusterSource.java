@@ -100,6 +100,8 @@ public interface ClusterSource {
     }
 
     /// Sends the cheapest request that the cluster has to forward to the member.
+    ///
+    /// @param member empty for the member that receives the request
     default void ping(String member, Duration timeout) {
         resources(member, timeout);
     }

@@ -198,9 +198,22 @@ public final class LoadWatch {
                 book.refusedWhileWaiting(name, began);
             } else if (failure.trouble() instanceof Trouble.Refused) {
                 book.failedBehindServer(name, began);
-            } else {
+            } else if (clusterAnswers()) {
                 book.failed(name, began);
+            } else {
+                book.outdate();
             }
+            return false;
+        }
+    }
+
+    /// Returns whether a request for no particular member is answered. All requests hang for some
+    /// seconds after the leader or the forwarding member has failed, which says nothing of others.
+    private boolean clusterAnswers() {
+        try {
+            source.ping("", timeout);
+            return true;
+        } catch (TroubleException _) {
             return false;
         }
     }
@@ -215,9 +228,8 @@ public final class LoadWatch {
         return server.map(one -> one.environment().serverPid()).orElse(0L);
     }
 
-    /// Returns whether a failed ping counts against the target member; false for a failure between
-    /// the console and the member that forwards its requests. A timeout counts wherever it occurs:
-    /// the member list then hangs too, and nothing else would show the outage.
+    /// Returns whether a failed ping may count against the target member; false for a failure
+    /// between the console and the member that forwards its requests. A timeout may lie anywhere.
     private static boolean blamesMember(Trouble trouble) {
         return switch (trouble) {
             case Trouble.Refused(var status, _) -> status != HttpURLConnection.HTTP_NOT_FOUND;

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 class LoadWatchTest {
     private static final int MEMBERS = 100;
 
+    private final FakeSource source = new FakeSource();
+    private final MemberObservations book = new MemberObservations();
     private volatile Instant now = Instant.EPOCH;
 
     @Test
     void probesALargeClusterAlthoughItsInstancesNeverArrive() throws InterruptedException {
-        var source = new FakeSource();
-        var book = new MemberObservations();
         book.seen(
                 IntStream.range(0, MEMBERS).mapToObj(at -> Images.member("m" + at)).toList(), now);
         var reads = new CountDownLatch(MEMBERS);
@@ -41,6 +41,7 @@ class LoadWatchTest {
     @Test
     void endsTheTrustInAMemberWhenItsPingVanishesOnTheWay() {
         assertThat(answersAfter(new Trouble.NoAnswer("on an open connection"))).isFalse();
+        book.answered("m2", now);
         assertThat(answersAfter(new Trouble.Unreachable(Cause.TIMED_OUT, "on a new one")))
                 .isFalse();
     }
@@ -50,11 +51,18 @@ class LoadWatchTest {
         assertThat(answersAfter(new Trouble.Unreachable(Cause.NOTHING_LISTENS, ""))).isTrue();
     }
 
+    @Test
+    void blamesNoMemberWhileEveryRequestHangs() {
+        source.broken.put("ping ", new Trouble.NoAnswer("the leader has failed"));
+
+        assertThat(answersAfter(new Trouble.NoAnswer(""))).isFalse();
+        assertThat(book.isFailing("m2")).isFalse();
+        assertThat(book.isOutdated(now)).isTrue();
+    }
+
     private boolean answersAfter(Trouble ping) {
-        var source = new FakeSource();
         source.broken.put("ping m2", ping);
         source.broken.put("resources", ping);
-        var book = new MemberObservations();
         book.seen(List.of(Images.member("m2")), now);
         try (var holder = new ClusterImageHolder(() -> now)) {
             new LoadWatch(source, holder, book, Duration.ofSeconds(3), () -> {}).read("m2", true);
