@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A dialog keeps its size, and its Cancel button its place, whatever it comes to show.
 @ExtendWith(Desktop.class)
@@ -72,24 +73,30 @@ class SteadyDialogsIT {
         }
     }
 
-    @Test
-    void aWizardAndItsPlanShareOneFrame() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"network.create", "pool.create"})
+    void aWizardAndItsPlanShareOneFrame(String action) throws Exception {
         try (var server = ServedSample.start(Map.of());
                 var window = new LiveConsole(settings)) {
             ServedSample.connect(window, server);
-            window.run("network.create");
+            window.run(action);
             window.type("#definition-name", "lan");
             var frame = boundsOf(window, ".dialog-card");
             var cancel = boundsOf(window, "#wizard-cancel");
 
             window.click("#wizard-next");
             assertThat(boundsOf(window, "#wizard-cancel")).isEqualTo(cancel);
+            var back = boundsOf(window, "#wizard-back");
             window.click("#wizard-next");
             window.awaitClickable("#plan-cancel");
 
             window.photograph("steady-review");
             assertThat(boundsOf(window, ".dialog-card")).isEqualTo(frame);
-            assertThat(boundsOf(window, "#plan-cancel")).isEqualTo(cancel);
+            assertThat(boundsOf(window, "#plan-abandon")).isEqualTo(cancel);
+            assertThat(boundsOf(window, "#plan-cancel").getMinX()).isEqualTo(back.getMinX());
+
+            window.click("#plan-abandon");
+            assertThat(window.shows(".dialog-card")).isFalse();
         }
     }
 

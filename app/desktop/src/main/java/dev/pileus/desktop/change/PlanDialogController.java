@@ -106,6 +106,7 @@ final class PlanDialogController {
     @FXML private HBox followUps;
     @FXML private VBox saved;
     @FXML private Button save;
+    @FXML private Button abandon;
     @FXML private Button cancel;
     @FXML private Button run;
 
@@ -152,6 +153,11 @@ final class PlanDialogController {
         host.covered()
                 .flatMap(Content::size)
                 .ifPresent(size -> root.setPrefSize(size.getWidth(), size.getHeight()));
+        boolean leadsBack = execution.isEmpty() && host.covered().isPresent();
+        Widgets.show(abandon, leadsBack);
+        if (leadsBack) {
+            cancel.toBack(); // to the left edge, where the form has its Back button
+        }
         Widgets.setTitles(modes, option -> messages.text(option.title()));
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
@@ -421,6 +427,11 @@ final class PlanDialogController {
         } else {
             scroll.setVvalue(0);
         }
+    }
+
+    @FXML
+    void abandon() {
+        host.close();
     }
 
     @FXML

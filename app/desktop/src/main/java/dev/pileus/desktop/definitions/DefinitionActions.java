@@ -4,6 +4,7 @@ import dev.pileus.api.Image;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.change.PlanRequest;
@@ -234,7 +235,7 @@ public final class DefinitionActions {
                 "look what is defined",
                 () -> DefinitionSurvey.read(kind, begun, context.server(), image),
                 known -> {
-                    context.<DefinitionRequest>ask(
+                    context.<DefinitionWorkflow.Answer>ask(
                             done -> workflow(kind, begun, known, done), this::propose);
                     begun.ifPresent(this::showLastFailure);
                 },
@@ -245,7 +246,7 @@ public final class DefinitionActions {
             Kind kind,
             Optional<DefinitionRequest> begun,
             DefinitionSurvey survey,
-            Consumer<DefinitionRequest> done) {
+            Consumer<DefinitionWorkflow.Answer> done) {
         var image = context.image();
         var workflow =
                 new DefinitionWorkflow(
@@ -253,8 +254,7 @@ public final class DefinitionActions {
                         begun,
                         survey,
                         context.home("features.networks"),
-                        image,
-                        context.server(),
+                        RequestReader.of(context),
                         context.tasks(),
                         done);
         var draft = drafts.get(kind);
@@ -303,13 +303,14 @@ public final class DefinitionActions {
 
     /// Proposes the plan that creates a pool or network. It is recomputed for each attempt, so a
     /// retry repeats only the failed steps.
-    private void propose(DefinitionRequest wanted, Runnable edit) {
+    private void propose(DefinitionWorkflow.Answer answer, Runnable edit) {
+        var wanted = answer.wanted();
         var entity = wanted.entity();
         requests.put(entity, wanted);
         drafts.remove(wanted.kind());
         context.plans()
                 .propose(
-                        Proposal.of(new DefinitionChange.Define(wanted))
+                        answer.proposal()
                                 .editedBy(() -> {
                                     if (isUnfinished(entity)) {
                                         finish(entity);

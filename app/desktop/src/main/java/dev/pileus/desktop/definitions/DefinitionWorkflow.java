@@ -4,12 +4,15 @@ import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.change.Proposal;
+import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.definitions.DefinitionKeys;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
@@ -43,7 +46,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private final Kind kind;
     private final ClusterImage image;
     private final ServerApi server;
-    private final Consumer<DefinitionRequest> finished;
+    private final RequestReader reader;
+    private final Consumer<Answer> finished;
     private final Optional<DefinitionRequest> begun;
     private final Map<String, Share> shares;
     private final StringProperty name = new SimpleStringProperty("");
@@ -63,6 +67,9 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     /// The member-specific configuration already stored for the grid's members, by member name.
     private Map<String, Map<String, String>> defined = Map.of();
 
+    /// What the user has entered, and its proposal with the facts that the plan needs.
+    record Answer(DefinitionRequest wanted, Proposal proposal) {}
+
     enum Page {
         COMMON,
         MEMBERS
@@ -78,17 +85,17 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
             Optional<DefinitionRequest> begun,
             DefinitionSurvey survey,
             String within,
-            ClusterImage image,
-            ServerApi server,
+            RequestReader reader,
             Tasks tasks,
-            Consumer<DefinitionRequest> finished) {
+            Consumer<Answer> finished) {
         super(tasks, survey.devices().isPresent() ? Page.MEMBERS : Page.COMMON);
         this.kind = kind;
         this.begun = begun;
         this.shares = survey.shares();
         this.keys = survey.keys();
-        this.image = image;
-        this.server = server;
+        this.reader = reader;
+        this.image = reader.image();
+        this.server = reader.sources().connection().api();
         this.finished = finished;
         project.set(within);
         type.set(keys.types().stream().findFirst().orElse(""));
@@ -355,6 +362,10 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                         .keySet()
                         .forEach(key -> settings.putIfAbsent(key, "")));
         restarting = false;
-        finished.accept(definition(name.get().strip(), changed));
+        var wanted = definition(name.get().strip(), changed);
+        await(
+                Phrase.of("definitions.looking"),
+                () -> new Answer(wanted, reader.apply(new DefinitionChange.Define(wanted))),
+                finished);
     }
 }
