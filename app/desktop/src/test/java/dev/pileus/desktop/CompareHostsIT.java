@@ -117,7 +117,6 @@ class CompareHostsIT {
 
     private static void saveHostAccess(LiveConsole window, SeparateHosts hosts) {
         window.click("#compare-hosts");
-        window.click("#rolling-way-ssh");
         window.type("#rolling-destination", hosts.destination("{address}"));
         window.click("#wizard-next");
         window.awaitSaid("The host access works for 4 of 4 members.");

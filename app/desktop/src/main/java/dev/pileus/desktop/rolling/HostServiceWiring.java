@@ -85,7 +85,7 @@ final class HostServiceWiring {
                 .start(
                         "read host settings",
                         context.lifetime(),
-                        () -> hosts.get().settings(),
+                        () -> hosts.get().offered(),
                         this::open,
                         failure -> context.shell().tell(Tone.DANGER, ErrorTexts.of(failure)));
     }

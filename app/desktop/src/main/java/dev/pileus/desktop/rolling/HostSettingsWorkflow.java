@@ -122,9 +122,10 @@ final class HostSettingsWorkflow extends WizardWorkflow<HostSettingsWorkflow.Pag
         var form =
                 new HostsPage(hosts, messages, shown)
                         .ways(Phrase.of("services.form.here"), Phrase.of("services.form.byHand"))
+                        .note(Phrase.of("services.form.note"))
                         .section(Phrase.of("rolling.directory"))
                         .code("services-directory", hosts.stateDirectory, RunWords.NOTHING)
-                        .note(Phrase.of("services.form.note"));
+                        .note(Phrase.of("services.form.directory.note"));
         var exceptions = hosts.exceptions.get().keySet().stream().sorted().toList();
         if (!exceptions.isEmpty()) {
             form.note(Phrase.of("rolling.exceptions", RunWords.names(exceptions)));

@@ -59,6 +59,14 @@ public final class SavedHosts {
         return saved().or(() -> Optional.of(proposed()).filter(HostSettings::reachesHosts));
     }
 
+    /// Returns the values with which a form begins: ssh, unless the user has chosen before.
+    public HostSettings offered() {
+        var usual = proposed();
+        var ssh = HostAccess.ssh(HostAccess.USUAL_DESTINATION);
+        return known().orElse(
+                        new HostSettings(ssh, usual.stateDirectory(), Set.of(), usual.gate()));
+    }
+
     /// Keeps the gate command of a cluster that the connection led to before, so that saving again
     /// does not drop it.
     private HostSettings proposed() {
