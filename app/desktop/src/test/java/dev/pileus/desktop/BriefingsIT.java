@@ -66,7 +66,7 @@ class BriefingsIT {
                 assertReview(
                         window,
                         "restore",
-                        "as an archive if it has hard links or ACLs",
+                        "it moves as an archive if it has hard links or ACLs",
                         "#plan-cancel");
             }
         }

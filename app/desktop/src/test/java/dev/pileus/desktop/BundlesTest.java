@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,6 +98,14 @@ class BundlesTest {
                 assertThat(arguments(text))
                         .as(key)
                         .containsAll(arguments(japanese.getOrDefault(key, ""))));
+    }
+
+    @Test
+    void japaneseHasItsOwnPunctuation() {
+        var messages = new Messages(Language.JAPANESE, Clock.systemUTC());
+        assertThat(messages.text(Phrase.firstOf(List.of("a", "b", "c", "d"), 2, ", ")))
+                .isEqualTo("a、b、ほか 2 件");
+        assertThat(japanese.values()).noneMatch(Pattern.compile("([^ -~]|}): ").asPredicate());
     }
 
     @Test

@@ -122,8 +122,10 @@ final class CompareSession {
             finish(first.result());
             return;
         }
-        // An earlier result with hosts stays, so that their rows do not vanish for a moment.
-        if (result.get().filter(Result::hasHostAccess).isEmpty()) {
+        // An earlier result with hosts stays, so that their rows do not vanish for a moment. That
+        // all are equal is said only once the hosts are read too.
+        if (result.get().filter(Result::hasHostAccess).isEmpty()
+                && !first.result().comparison().notable().isEmpty()) {
             result.set(Optional.of(first.result()));
         }
         progress.set(Optional.of(Phrase.of("compare.readingHosts")));

@@ -57,7 +57,11 @@ final class ComparisonGrid {
     private Node heading() {
         var cells = new ArrayList<Node>(List.of(new Label()));
         for (var column : columns) {
-            var title = Widgets.uncut(messages.text(column.title()), "compare-heading");
+            var names =
+                    columns.size() == 1
+                            ? Phrase.of("compare.heading.all", column.members().size())
+                            : column.title();
+            var title = Widgets.uncut(messages.text(names), "compare-heading");
             title.setTooltip(
                     Widgets.tooltip(messages.text(Phrase.firstOf(column.members(), NAMED, ", "))));
             cells.add(title);

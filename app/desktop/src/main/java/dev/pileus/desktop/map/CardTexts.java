@@ -152,7 +152,7 @@ final class CardTexts {
     /// Returns the status of a member in maintenance, which always says whether the member answers.
     ///
     /// @param returned whether the member has restarted during this maintenance; if it answers now,
-    ///   the text says "answers again"
+    ///   the text says "online again"
     String inMaintenance(CardContent card, boolean returned) {
         if (card.presence().reachability().hasFailed()) {
             return condition(card);

@@ -5,7 +5,6 @@ import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Tone;
-import java.util.ArrayList;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -96,9 +95,7 @@ final class TrayCard extends HBox {
         dot.show(shown.presence().tone());
         name.setText(shown.member());
         home.setText(shown.home());
-        var chips = new ArrayList<>(texts.roles(shown, true));
-        chips.addAll(ChipRow.Chip.groups(shown));
-        badges.show(chips, shown.holdsDatabase() ? 1 : 0);
+        badges.show(texts.roles(shown, false), shown.holdsDatabase() ? 1 : 0);
         boolean away = shown.presence().reachability().hasFailed();
 
         state.setText(

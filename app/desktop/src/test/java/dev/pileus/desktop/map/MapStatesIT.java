@@ -49,7 +49,7 @@ class MapStatesIT {
             assertThat(window.texts(".tray-state"))
                     .containsExactly("Evacuated · not known to answer");
             window.show(evacuated);
-            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers");
+            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · online");
 
             window.show(MapSamples.loaded(reachable(evacuated, "node3", SILENT), "node2", 20));
             window.photograph("map-silent");
@@ -61,9 +61,9 @@ class MapStatesIT {
                     .containsExactlyInAnyOrder("rack-a", "▲ rack-b", "▲ rack-c");
 
             window.show(evacuated);
-            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers");
+            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · online");
             window.show(evacuated.withObservation(new Restarts(Set.of("node3"))));
-            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers again");
+            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · online again");
         }
     }
 

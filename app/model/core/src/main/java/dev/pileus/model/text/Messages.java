@@ -93,6 +93,18 @@ public final class Messages {
         return phrase.in(this);
     }
 
+    /// Returns this language's form of an English separator; an unknown one stays as it is.
+    String separator(String english) {
+        if (symbolic) {
+            return english;
+        }
+        return switch (english) {
+            case ", " -> text("shell.comma");
+            case "; " -> text("shell.semicolon");
+            default -> english;
+        };
+    }
+
     /// Returns all texts as one bundle, for FXML (`%shell.search`).
     public ResourceBundle bundle() {
         return new EveryBundle(this);

@@ -2,6 +2,7 @@ package dev.pileus.model.text;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -25,13 +26,11 @@ public sealed interface Phrase {
 
     /// Joins the first `most` names with `between`, and appends the number of omitted names if any.
     static Phrase firstOf(List<String> names, int most, String between) {
-        return names.size() <= most
-                ? verbatim(String.join(between, names))
-                : new Joined(
-                        between,
-                        List.of(
-                                verbatim(String.join(between, names.subList(0, most))),
-                                more(names.size() - most)));
+        var parts = new ArrayList<>(names.stream().limit(most).map(Phrase::verbatim).toList());
+        if (names.size() > most) {
+            parts.add(more(names.size() - most));
+        }
+        return parts.size() == 1 ? parts.getFirst() : new Joined(between, parts);
     }
 
     /// Returns the phrase that ends a list from which `count` items are omitted.
@@ -102,7 +101,8 @@ public sealed interface Phrase {
         }
     }
 
-    /// Several phrases, concatenated with a separator.
+    /// Several phrases, concatenated with a separator. A comma or semicolon takes the language's
+    /// form.
     record Joined(String between, List<Phrase> parts) implements Phrase {
         public Joined {
             parts = List.copyOf(parts);
@@ -112,7 +112,7 @@ public sealed interface Phrase {
         public String in(Messages messages) {
             return parts.stream()
                     .map(part -> part.in(messages))
-                    .collect(Collectors.joining(between));
+                    .collect(Collectors.joining(messages.separator(between)));
         }
     }
 
