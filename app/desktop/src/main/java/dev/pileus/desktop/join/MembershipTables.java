@@ -41,7 +41,9 @@ record MembershipTables(Messages messages, Runnable editHostAccess) {
             }
         }
         var head = head("", plan.request().target().name(), messages.text("join.check.cluster"));
-        Widgets.show(head, !plan.checks().isEmpty());
+        boolean anyFlawed = !flawed.getChildren().isEmpty();
+        Widgets.show(fine, false);
+        fine.visibleProperty().subscribe(open -> Widgets.show(head, open || anyFlawed));
         var page = page("join-checks", verdict(plan), head, flawed);
         plan.passed().ifPresent(passed -> page.getChildren().addAll(folding(passed, fine), fine));
         if (plan.obstacles().isEmpty()) {
@@ -70,7 +72,6 @@ record MembershipTables(Messages messages, Runnable editHostAccess) {
     }
 
     private Node folding(Remark passed, VBox rows) {
-        Widgets.show(rows, false);
         var text = Widgets.uncut(messages.text(passed.headline()));
         Widgets.stretch(text);
         var unfold =
