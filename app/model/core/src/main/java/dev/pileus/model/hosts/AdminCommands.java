@@ -19,11 +19,10 @@ public record AdminCommands(
 
     /// The command that starts Incus, and also `incus-startup.service`, which systemd stops
     /// together with the socket. A host shutdown stops the instances cleanly only while that
-    /// service is active.
+    /// service is active. A host may lack that unit and the socket, or have them masked.
     private static final String INCUS_START =
-            "systemctl start --no-block incus.socket incus.service && "
-                    + "if systemctl cat incus-startup.service > /dev/null 2>&1; "
-                    + "then systemctl start --no-block incus-startup.service; fi";
+            "systemctl start --no-block incus.socket incus-startup.service 2> /dev/null; "
+                    + "systemctl start --no-block incus.service";
 
     /// Returns the commands and the state directory of the product's standard package.
     public static AdminCommands usual(Product product) {

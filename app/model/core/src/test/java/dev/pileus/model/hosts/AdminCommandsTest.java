@@ -22,13 +22,13 @@ class AdminCommandsTest {
         assertThat(commands.show()).isEqualTo(show);
     }
 
-    /// With a shell function in place of `systemctl`.
+    /// With a shell function in place of `systemctl`, which fails for one unit.
     @ParameterizedTest
-    @CsvSource({"true", "false"})
-    void startsTheStartupUnitOfIncusWhereItExists(boolean exists) throws Exception {
+    @CsvSource({"none, 0", "incus.socket, 0", "incus-startup.service, 0", "incus.service, 1"})
+    void aStartOfIncusFailsOnlyIfItsServiceIsMasked(String masked, int status) throws Exception {
         var systemctl =
-                "systemctl() { if [ $1 = cat ]; then %s; else echo \"$*\"; fi; }; "
-                        .formatted(exists);
+                "systemctl() { echo \"$*\"; case \"$*\" in *%s*) return 1; esac; }; "
+                        .formatted(masked);
 
         var result =
                 Subprocess.start(
@@ -38,8 +38,8 @@ class AdminCommandsTest {
                                         systemctl + AdminCommands.usual(Product.INCUS).start()))
                         .await();
 
-        assertThat(result.code()).isZero();
-        assertThat(result.output()).contains("start --no-block incus.socket incus.service");
-        assertThat(result.output().contains("start --no-block incus-startup")).isEqualTo(exists);
+        assertThat(result.code()).isEqualTo(status);
+        assertThat(result.output())
+                .containsSubsequence("incus.socket", "incus-startup.service", "incus.service");
     }
 }

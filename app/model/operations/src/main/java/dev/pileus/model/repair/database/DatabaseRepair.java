@@ -163,7 +163,7 @@ public record DatabaseRepair(
             boolean startFailed = outcome.states().containsKey(start()) && !progress.isStopped();
             state.addAll(
                     startFailed
-                            ? List.of(SurvivingMembers.leftStopped(survivor()))
+                            ? List.of(SurvivingMembers.leftStopped(List.of(survivor())))
                             : SurvivingMembers.startAgain(List.of(survivor())));
         }
         if (!RepairProgress.isDone(outcome, startOthers())) {

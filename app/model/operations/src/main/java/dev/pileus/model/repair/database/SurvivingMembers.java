@@ -7,6 +7,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The database members whose daemons are stopped during a recovery. The daemons of our engine
@@ -68,17 +69,27 @@ record SurvivingMembers(Inspection recovered, List<Inspection> others, List<Stri
         return Optional.of(String.join(", ", byHand)).filter(_ -> !byHand.isEmpty());
     }
 
-    /// Starts daemons after a failure, and says for each whether it runs; blocks.
+    /// Starts daemons after a failure, and says which of them run; blocks.
     static List<Phrase> startAgain(List<Inspection> stopped) {
-        return stopped.stream()
-                .map(member ->
-                        RepairSteps.succeeds(member, member.commands().start())
-                                ? Phrase.of("repair.restarted", member.member())
-                                : leftStopped(member))
-                .toList();
+        var byResult =
+                stopped.stream()
+                        .collect(
+                                Collectors.partitioningBy(member ->
+                                        RepairSteps.succeeds(member, member.commands().start())));
+        var sentences = new ArrayList<Phrase>();
+        byResult.getOrDefault(true, List.of())
+                .forEach(member -> sentences.add(Phrase.of("repair.restarted", member.member())));
+        var failed = byResult.getOrDefault(false, List.of());
+        if (!failed.isEmpty()) {
+            sentences.add(leftStopped(failed));
+        }
+        return sentences;
     }
 
-    static Phrase leftStopped(Inspection member) {
-        return Phrase.of("repair.leftStopped", member.member(), member.commands().start());
+    static Phrase leftStopped(List<Inspection> members) {
+        return Phrase.of(
+                "repair.leftStopped",
+                RepairSteps.names(members),
+                members.getFirst().commands().start());
     }
 }

@@ -64,8 +64,8 @@ class DatabaseRepairTest {
             delimiter = '|',
             textBlock =
                     """
-                    INCUS  | m3    | 1 | The instances on m3 will stop.
-                    LXD    | m3    | 1 | The instances on m3 will stop.
+                    INCUS  | m3    | 1 | The instances on m3 usually stop and start with the daemon.
+                    LXD    | m3    | 1 | The instances on m3 usually stop and start with the daemon.
                     PILEUS | m3    | 0 | ''
                     INCUS  | m3 m4 | 3 | The daemons of m4 must be stopped by hand
                     LXD    | m3 m4 | 4 | Reconfigure the cluster
@@ -282,7 +282,7 @@ class DatabaseRepairTest {
         var host = host().write("fail-start", "");
 
         assertThat(said(run(plan(host, Product.INCUS, "m3", "m3"), 2)))
-                .contains("The daemon of m3 is stopped. Start it with “sh tool start”.");
+                .contains("The daemon could not be started on m3. Try “sh tool start” there.");
     }
 
     @Test

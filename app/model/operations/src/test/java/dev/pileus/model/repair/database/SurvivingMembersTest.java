@@ -121,7 +121,7 @@ class SurvivingMembersTest {
                         "m4: ",
                         "disk is full",
                         "The daemon of m3 was started again.",
-                        "The daemon of m5 is stopped. Start it with “sh tool start”.");
+                        "The daemon could not be started on m5. Try “sh tool start” there.");
         assertThat(host("m3").read("calls")).doesNotContain("recover");
     }
 
