@@ -146,7 +146,7 @@ public final class ClusterStatus {
         }
         var stalled = stalled(image);
         if (stalled.isPresent()) {
-            return WindowNotice.of(Tone.DANGER, DoubtTexts.of(stalled.get()));
+            return new WindowNotice(Tone.DANGER, DoubtTexts.of(stalled.get()), diagnosis());
         }
         if (!(image.link() instanceof Link.Interrupted lost)) {
             var quorum = Quorum.of(image);

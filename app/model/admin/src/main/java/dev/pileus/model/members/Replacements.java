@@ -2,7 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.state.OfflineLeader;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.forecast.Quorum;
 
 /// Decides whether a new server may take the place of a lost member.
@@ -15,7 +15,7 @@ public final class Replacements {
     public static boolean isOffered(ClusterImage image, String name) {
         return image.member(name)
                         .filter(member -> member.isSilent() && !member.hasManagedCeph())
-                        .filter(member -> !OfflineLeader.is(member))
+                        .filter(member -> !HeartbeatStall.covers(member))
                         .isPresent()
                 && Quorum.of(image).state() != Quorum.State.LOST
                 && MicroCloud.joinObstacle(image).isEmpty();

@@ -28,6 +28,9 @@ public record Reachability(State state, Probe probe, Optional<Instant> since) {
     public enum Probe {
         /// The status Online or Offline, which the leader derives from heartbeats.
         HEARTBEAT,
+        /// The status Offline from a leader that has recorded no heartbeat of any member since this
+        /// member's last one.
+        UNRECORDED,
         /// The reachability is known from the success or failure of a request that the cluster
         /// forwarded to the member.
         REQUEST,
@@ -49,6 +52,11 @@ public record Reachability(State state, Probe probe, Optional<Instant> since) {
     /// cluster does not count as offline yet.
     public static Reachability failing(Instant since) {
         return new Reachability(State.UNKNOWN, Probe.REQUEST, Optional.of(since));
+    }
+
+    /// Returns this reachability as it counts while the leader records no heartbeats.
+    public Reachability unrecorded() {
+        return new Reachability(state, Probe.UNRECORDED, since);
     }
 
     /// Returns whether the newest probe has failed, however long the member has been silent.

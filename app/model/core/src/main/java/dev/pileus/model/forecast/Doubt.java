@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast;
 
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
@@ -32,8 +33,14 @@ public sealed interface Doubt {
 
     /// The database works, but its leader records no heartbeats, so that it is listed as Offline
     /// with all other members. Incus and LXD do this when the leader's daemon has started with an
-    /// outdated record of its own database role.
-    record StalledHeartbeats(String leader) implements Doubt {}
+    /// outdated record of its own database role, and while it waits for a hung member.
+    ///
+    /// @param silentBefore the members that had gone silent before, and may be the cause
+    record StalledHeartbeats(String leader, List<String> silentBefore) implements Doubt {
+        public StalledHeartbeats {
+            silentBefore = List.copyOf(silentBefore);
+        }
+    }
 
     /// A member has stopped answering, but not for long enough to count as offline.
     record JustSilent(String member, Instant since) implements Doubt {}
@@ -103,7 +110,7 @@ public sealed interface Doubt {
                         statuses.contains(MemberStatus.OFFLINE)
                                 && !statuses.contains(MemberStatus.ONLINE))
                 .filter(_ -> !VoterCount.of(image, List.of()).quorum().holds())
-                .map(leader -> new StalledHeartbeats(leader.name()));
+                .map(leader -> new StalledHeartbeats(leader.name(), HeartbeatStall.silentBefore(image.members())));
     }
 
     private static boolean isOutdated(MemberImage member) {

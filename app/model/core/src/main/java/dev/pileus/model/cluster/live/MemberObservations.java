@@ -1,5 +1,6 @@
 package dev.pileus.model.cluster.live;
 
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -196,14 +197,17 @@ public final class MemberObservations {
     /// @param threshold the silence after which the cluster counts a member as offline
     synchronized List<MemberImage> images(Instant now, Duration threshold) {
         boolean outdated = isOutdated(now);
+        var unrecorded = HeartbeatStall.heardLast(members, threshold);
         return members.stream()
                 .map(member -> {
                     var page = page(member.serverName());
-                    return page.image(
-                            member,
+                    var reachability =
                             outdated
                                     ? page.evidence.outdated()
-                                    : page.evidence.current(now, threshold));
+                                    : page.evidence.current(now, threshold);
+                    boolean stalled = reachability.probe() == Reachability.Probe.HEARTBEAT
+                            && unrecorded.contains(member.serverName());
+                    return page.image(member, stalled ? reachability.unrecorded() : reachability);
                 })
                 .toList();
     }

@@ -2,7 +2,7 @@ package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.state.OfflineLeader;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -34,7 +34,7 @@ public record MemberStanding(Tone tone, Phrase name) {
     public static List<String> missing(ClusterImage image) {
         return States.silent(image).stream()
                 .filter(Predicate.not(OwnWork.of(image)::expectsOutage))
-                .filter(name -> image.member(name).filter(OfflineLeader::is).isEmpty())
+                .filter(name -> image.member(name).filter(HeartbeatStall::covers).isEmpty())
                 .sorted()
                 .toList();
     }

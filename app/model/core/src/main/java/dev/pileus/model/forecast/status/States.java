@@ -10,7 +10,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.HeartbeatMessage;
 import dev.pileus.model.cluster.Reachability;
-import dev.pileus.model.cluster.state.OfflineLeader;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.text.Phrase;
@@ -39,7 +39,7 @@ public final class States {
         if (OwnWork.isLeftOut(member)) {
             return Tone.DANGER;
         }
-        if (OfflineLeader.is(member)) {
+        if (HeartbeatStall.covers(member)) {
             return Tone.CAUTION;
         }
         return switch (member.reachability().state()) {
@@ -55,7 +55,7 @@ public final class States {
         if (OwnWork.isLeftOut(member)) {
             return OwnWork.LEFT_OUT_STATUS;
         }
-        if (OfflineLeader.is(member)) {
+        if (HeartbeatStall.covers(member)) {
             return Phrase.of("status.reach.unrecorded");
         }
         var status = status(member);
@@ -251,8 +251,8 @@ public final class States {
                                     Phrase.of("ownwork.leftOut.advice"))
                             .sentences());
         }
-        if (OfflineLeader.is(member)) {
-            return Optional.of(Phrase.of("status.silent.leader", member.name()));
+        if (HeartbeatStall.covers(member)) {
+            return Optional.of(Phrase.of(member.member().isLeader() ? "status.silent.leader" : "status.silent.unrecorded", member.name()));
         }
         if (!member.isSilent()) {
             return Doubt.about(member)

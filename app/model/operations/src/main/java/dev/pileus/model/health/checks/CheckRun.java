@@ -1,5 +1,6 @@
 package dev.pileus.model.health.checks;
 
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
@@ -194,9 +195,10 @@ final class CheckRun {
 
     /// Records that one member could not be checked, and why.
     void couldNotAsk(String member) {
+        var silence = image.member(member).filter(HeartbeatStall::covers).isPresent() ? "health.gap.unrecorded" : "health.gap.silent";
         var reason =
                 hasFailed(member)
-                        ? "health.gap.silent"
+                        ? silence
                         : survey.member(member).isPresent()
                                 ? "health.gap.untold"
                                 : "health.gap.unasked";

@@ -26,6 +26,7 @@ public final class OutageCauses {
     public static final OutageCause DAEMON_STOPPED = new DaemonStoppedCause();
     public static final OutageCause AWAITS_UPDATE = new AwaitsUpdateCause();
 
+    public static final OutageCause HEARTBEATS_STALLED = new HeartbeatsStalledCause();
     public static final OutageCause UNKNOWN = new UnknownCause();
 
     /// Why the server at a member's address is not the member. Nothing else about it then counts.
@@ -51,7 +52,7 @@ public final class OutageCauses {
                     new CutOffCause(),
                     START_FAILS,
                     DAEMON_STOPPED,
-                    new LogDamagedCause(),
+                    HEARTBEATS_STALLED, new LogDamagedCause(),
                     new UnavailableCause());
 
     /// What is said of a member without a fault. The first that applies counts.

@@ -205,7 +205,7 @@ public final class ConnectionEvidence implements EvidenceSource {
     private List<ClusterMember> listWithLeader(
             Endpoint endpoint, Collection<List<ClusterMember>> leaderless) {
         var members = list(endpoint);
-        if (members.stream()
+        if (!Roster.isStalled(members) && members.stream()
                 .noneMatch(member ->
                         member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
             leaderless.add(members);

@@ -133,7 +133,7 @@ public final class EvidenceRun {
 
     private void ask(MemberReading reading) {
         boolean counted =
-                reading.listed()
+                reading.stalled() || reading.listed()
                         .filter(entry -> entry.condition() != MemberStatus.OFFLINE)
                         .isPresent();
         var relayed = counted ? source.relay(reading.member()) : PortReading.UNASKED;

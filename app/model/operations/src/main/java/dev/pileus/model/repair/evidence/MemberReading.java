@@ -15,11 +15,13 @@ import java.util.stream.Stream;
 /// All that was read about one member.
 ///
 /// @param listed its entry in the list of a cluster that works
+/// @param stalled whether the leader records no heartbeats, so that the listed status proves nothing
 /// @param relayed its answer to a request that the cluster has forwarded
 /// @param complete whether no more is going to be read
 public record MemberReading(
         DatabaseMember member,
         Optional<ClusterMember> listed,
+        boolean stalled,
         PortReading relayed,
         PortReading port,
         HostReading host,
@@ -28,6 +30,7 @@ public record MemberReading(
         return new MemberReading(
                 member,
                 Optional.ofNullable(roster.listed().get(member.name())),
+ roster.isStalled(),
                 PortReading.UNASKED,
                 PortReading.UNASKED,
                 HostReading.UNASKED,
@@ -35,19 +38,19 @@ public record MemberReading(
     }
 
     public MemberReading withRelayed(PortReading other) {
-        return new MemberReading(member, listed, other, port, host, complete);
+        return new MemberReading(member, listed, stalled, other, port, host, complete);
     }
 
     public MemberReading with(PortReading other) {
-        return new MemberReading(member, listed, relayed, other, host, complete);
+        return new MemberReading(member, listed, stalled, relayed, other, host, complete);
     }
 
     public MemberReading with(HostReading other) {
-        return new MemberReading(member, listed, relayed, port, other, complete);
+        return new MemberReading(member, listed, stalled, relayed, port, other, complete);
     }
 
     public MemberReading completed() {
-        return new MemberReading(member, listed, relayed, port, host, true);
+        return new MemberReading(member, listed, stalled, relayed, port, host, true);
     }
 
     public String name() {
@@ -90,6 +93,9 @@ public record MemberReading(
     /// Returns whether a working cluster counts the member, and a request has just reached it. The
     /// status alone lags behind a failure, and that of an evacuated member never shows one.
     public boolean isUp() {
+        if (stalled) {
+            return version().isPresent();
+        }
         var answer = relayed.state() == PortReading.State.UNASKED ? port : relayed;
         return answer.state() == PortReading.State.SERVES
                 && listed.filter(entry -> entry.condition() != MemberStatus.OFFLINE).isPresent();

@@ -1,5 +1,7 @@
 package dev.pileus.model.repair.evidence;
 
+import dev.pileus.api.MemberStatus;
+import java.util.Collection;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.work.ShutdownRecord;
@@ -104,6 +106,24 @@ public record Roster(
     /// Returns whether the cluster's database works.
     public boolean hasLeader() {
         return source == Source.CLUSTER;
+    }
+
+    /// Returns whether the database works, but the status Offline proves nothing.
+    public boolean isStalled() {
+        return isStalled(listed.values());
+    }
+
+    /// Returns whether a list names a leader, but no member as Online and most voters as Offline,
+    /// which shows that the leader records no heartbeats.
+    static boolean isStalled(Collection<ClusterMember> members) {
+        if (members.stream().anyMatch(member -> member.condition() == MemberStatus.ONLINE)) {
+            return false;
+        }
+        var voters = members.stream().filter(member -> member.isVoter() || member.isLeader()).toList();
+        long offline = voters.stream().filter(voter -> voter.condition() == MemberStatus.OFFLINE).count();
+        return members.stream().anyMatch(ClusterMember::isLeader)
+                
+                && 2 * offline >= voters.size();
     }
 
     /// Says where the list comes from.

@@ -37,14 +37,26 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
 
     private static final String KEY = "members.restart.";
 
-    /// Offers a restart for each daemon that runs and does not answer for no other reason.
+    /// Offers a restart for each daemon that runs and does not answer for no other reason, and for
+    /// a leader whose heartbeats stall although no member is faulty.
     static Stream<WayOut> offers(ClusterDiagnosis diagnosis) {
-        return diagnosis.faulty().stream()
-                .filter(member ->
-                        member.has(OutageCauses.DAEMON_HUNG)
-                                || member.has(OutageCauses.NOT_LISTENING))
+        var faulty = diagnosis.faulty();
+        var candidates =
+                faulty.isEmpty()
+                        ? diagnosis.members().stream()
+                                .filter(member -> member.has(OutageCauses.HEARTBEATS_STALLED))
+                        : faulty.stream()
+                                .filter(member ->
+                                        member.has(OutageCauses.DAEMON_HUNG)
+                                                || member.has(OutageCauses.NOT_LISTENING));
+        return candidates
                 .filter(member -> HostRepairSteps.obstacle(member.reading()).isEmpty())
-                .map(member -> new WayOut(WayOut.Kind.RESTART, List.of(member.name()), true));
+                .map(member -> new WayOut(WayOut.Kind.RESTART, List.of(member.name()), !isSuspended(member.reading())));
+    }
+
+    /// A suspended process needs no restart, only a signal.
+    private static boolean isSuspended(MemberReading reading) {
+        return reading.state().flatMap(HostState::process).filter(process -> process.isSuspended()).isPresent();
     }
 
     /// Asks all members and this member's host; blocks.
@@ -117,6 +129,10 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
         }
         if (!evidence.roster().hasLeader()) {
             cautions.add(remark(Tone.CAUTION, "noLeader"));
+        }
+        var down = evidence.members().stream().filter(other -> !other.isUp()).map(MemberReading::name).toList();
+        if (evidence.roster().isStalled() && !down.isEmpty() && !down.contains(member)) {
+            cautions.add(Remark.caution("diagnosis.stalled.others", member, Phrase.firstOf(down, 4, ", ")));
         }
         if (reading()
                 .flatMap(MemberReading::state)

@@ -59,7 +59,7 @@ final class CautionKeys {
             case Doubt.Restricted() -> "Restricted[]";
             case Doubt.OtherLeader(var member, var named, var listed) ->
                     "OtherLeader[member=%s, named=%s, listed=%s]".formatted(member, named, listed);
-            case Doubt.StalledHeartbeats(var leader) ->
+            case Doubt.StalledHeartbeats(var leader, _) ->
                     "StalledHeartbeats[leader=%s]".formatted(leader);
             case Doubt.JustSilent(var member, var since) ->
                     "JustSilent[member=%s, since=%s]".formatted(member, since);

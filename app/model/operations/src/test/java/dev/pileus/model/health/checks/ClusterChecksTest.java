@@ -55,8 +55,8 @@ class ClusterChecksTest {
     void anOfflineLeaderThatServesTheListIsNoLostQuorum() {
         cluster.scene.status("Offline", "m1", "m2").status("Evacuated", "m3");
         assertThat(cluster.outcome(CheckCode.MEMBER_OFFLINE)).isEqualTo("error cluster");
-        assertThat(said(cluster.finding(CheckCode.MEMBER_OFFLINE).remedy().advice()))
-                .contains("restart the daemon on m1");
+        assertThat(cluster.finding(CheckCode.MEMBER_OFFLINE).remedy().step())
+                .isEqualTo(new Remedy.Step.Diagnose());
         assertThat(cluster.outcome(CheckCode.NO_SPARE_VOTE)).isEqualTo("unchecked");
     }
 

@@ -95,6 +95,26 @@ class HostFaultsTest {
     }
 
     @Test
+    void blamesAHungMemberForStalledHeartbeatsRatherThanTheLeader() {
+        scene.m1.port(State.SERVES).running();
+        scene.m2.port(State.SERVES).running();
+        scene.m3.port(State.ACCEPTS).running().host("process T 900");
+
+        assertThat(scene.causes()).containsExactly("m1 HEARTBEATS_STALLED", "m3 DAEMON_HUNG");
+        assertThat(scene.diagnosis().faulty()).map(MemberDiagnosis::name).containsExactly("m3");
+        assertThat(WayOut.of(scene.diagnosis()))
+                .containsExactly(new WayOut(WayOut.Kind.RESTART, List.of("m3"), false));
+    }
+
+    @Test
+    void offersToRestartAStalledLeaderIfAllMembersAnswer() {
+        List.of(scene.m1, scene.m2, scene.m3).forEach(member -> member.port(State.SERVES).running());
+
+        assertThat(WayOut.of(scene.diagnosis()))
+                .containsExactly(new WayOut(WayOut.Kind.RESTART, List.of("m1"), true));
+    }
+
+    @Test
     void offersNoStartOnAReadOnlyDisk() {
         scene.m3.stopped().host("readonly /var/lib/incus/database");
 
