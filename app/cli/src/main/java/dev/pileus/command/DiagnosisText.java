@@ -50,11 +50,19 @@ record DiagnosisText(Invocation invocation) {
                                 EvidenceTexts.names(members.stream().map(MemberDiagnosis::reading)),
                                 members.getFirst()));
         var ways = WayOut.of(diagnosis);
-        if (!ways.isEmpty()) {
+        boolean lost = !diagnosis.missingVoters().isEmpty() && !diagnosis.faulty().isEmpty();
+        if (!ways.isEmpty() || lost) {
             invocation.println("");
             invocation.println(Phrase.of("diagnosis.cli.ways", target));
             ways.forEach(
                     way -> invocation.println("  " + text(way.title()) + " " + text(way.hint())));
+        }
+        if (lost) {
+            invocation.println(
+                    "  "
+                            + text(Phrase.of("repair.do"))
+                            + " "
+                            + text(Phrase.of("outage.repair.hint")));
         }
     }
 

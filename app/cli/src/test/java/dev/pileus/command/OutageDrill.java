@@ -34,7 +34,8 @@ final class OutageDrill {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     /// The answers that blame nothing on the member.
-    private static final Set<String> NO_CAUSE = Set.of("UNKNOWN", "AWAITS_QUORUM");
+    private static final Set<String> NO_CAUSE =
+            Set.of("UNKNOWN", "AWAITS_QUORUM", "HEARTBEATS_STALLED");
 
     private final SeparateHosts hosts;
     private final Path home;

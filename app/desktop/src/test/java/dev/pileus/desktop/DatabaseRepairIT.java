@@ -85,7 +85,7 @@ class DatabaseRepairIT {
             window.click("#outage-others");
             window.photograph("outage-nothing-known");
             window.click("#diagnosis-repair");
-            window.awaitSaid("The members cannot be read.");
+            window.awaitSaid("The state of the database is not known yet.");
             window.click("#repair-way-byHand");
             window.click("#wizard-next");
             window.awaitSaid("On every member: stop and back up");
@@ -246,9 +246,7 @@ class DatabaseRepairIT {
         window.awaitSaid("back first: their hosts respond.");
         // The console has not seen the engine's cluster work, and so knows none of its instances.
         window.awaitSaid(
-                cluster instanceof PileusCluster
-                        ? "Unknown instances and volumes on"
-                        : "at least ");
+                cluster instanceof PileusCluster ? "The instances and volumes on" : "at least ");
         window.photograph("repair-recipes-" + product);
         var before = cluster.member("m1").pid();
         if (host.isEmpty()) {

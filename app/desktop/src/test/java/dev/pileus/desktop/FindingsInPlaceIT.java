@@ -52,7 +52,7 @@ class FindingsInPlaceIT {
             window.photographInAllLooks("finding-disk-map");
 
             window.clickCard("m2");
-            awaitTexts(window, "#findings", ".verdict-title", "Pool data is unavailable");
+            awaitTexts(window, "#findings", ".verdict-title", "Pool data is unavailable on m2");
             assertThat(window.says("Fully operational")).isFalse();
             window.photographInAllLooks("finding-disk-inspector");
 

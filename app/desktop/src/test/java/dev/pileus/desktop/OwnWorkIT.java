@@ -152,7 +152,7 @@ class OwnWorkIT {
             window.awaitSaid("Cluster repair");
             window.photograph("own-work-repair-history");
             assertThat(history(window))
-                    .contains("Cluster repair: Go on with the copy of m1")
+                    .contains("Cluster repair · Go on with the copy of m1")
                     .anyMatch(title -> title.matches("Failed: .*twice"));
             window.click("#nav-health");
             window.awaitSaid("Replace or remove m3");

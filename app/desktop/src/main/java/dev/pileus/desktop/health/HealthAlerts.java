@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Doubt;
@@ -85,9 +86,10 @@ final class HealthAlerts {
 
     private void showTitle() {
         var now = image.getValue();
-        if (now.link() instanceof Link.Interrupted) {
+        if (now.link() instanceof Link.Interrupted(var trouble, _)) {
             var shutdown = OwnWork.of(now).shutdown().map(record -> record.headline());
-            shell.worstFinding().set(shutdown.or(() -> Optional.of(LOST)));
+            var loss = trouble instanceof Trouble.NoLeader ? Phrase.of("health.noLeader") : LOST;
+            shell.worstFinding().set(shutdown.or(() -> Optional.of(loss)));
         } else if (wasConnected && Doubt.aboutMemberList(now).contains(new Doubt.Outdated())) {
             shell.worstFinding().set(Optional.of(Phrase.of("shell.title.silent")));
         } else {

@@ -78,6 +78,15 @@ class HealthAlertsIT {
     }
 
     @Test
+    void tellsALostLeaderFromALostConnection() {
+        var lost = new Link.Interrupted(new Trouble.NoLeader(""), SampleCluster.SILENT_SINCE);
+
+        check(SampleCluster.interrupted(lost));
+
+        assertThat(title()).isEqualTo("The database has no leader – prod-east – Pileus");
+    }
+
+    @Test
     void namesALostConnection() {
         var lost = new Link.Interrupted(new Trouble.NoAnswer("EOF"), SampleCluster.SILENT_SINCE);
 

@@ -12,6 +12,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.repair.causes.OutageFinding;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
 import dev.pileus.model.repair.evidence.DaemonLog;
+import dev.pileus.model.repair.evidence.HostReading;
 import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -67,7 +68,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
             addLog(form, lifetime);
         }
         add(form, "ways", State::ways, this::ways);
-        add(form, "first", DiagnosisDialog::lacksHosts, this::firstResort);
+        add(form, "first", this::firstResort, DiagnosisDialog::nextStep);
         add(form, "last-resort", State::offersRepair, this::lastResort);
         var title =
                 Widgets.uncut(
@@ -275,19 +276,30 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
         }
     }
 
-    /// Returns whether the repair would be the only advice, because no faulty host could be asked.
-    private static boolean lacksHosts(State now) {
-        return now.offersRepair()
-                && now.ways().isEmpty()
-                && now.diagnosis().stream()
+    /// Returns what to try before the repair, if no faulty host could be asked.
+    private List<Phrase> firstResort(State now) {
+        var faulty =
+                now.diagnosis().stream()
                         .flatMap(known -> known.faulty().stream())
-                        .allMatch(asked -> asked.reading().state().isEmpty());
+                        .map(MemberDiagnosis::reading)
+                        .toList();
+        if (!member.isEmpty()
+                || !now.offersRepair()
+                || !now.ways().isEmpty()
+                || faulty.stream().anyMatch(asked -> asked.state().isPresent())) {
+            return List.of();
+        }
+        return faulty.stream().allMatch(asked -> asked.host().equals(HostReading.NO_ACCESS))
+                ? List.of(Phrase.of("outage.first"), Phrase.of("outage.first.access"))
+                : List.of(Phrase.of("outage.first"));
     }
 
-    private void firstResort(Form form, boolean needed) {
-        if (needed && member.isEmpty()) {
+    private static void nextStep(Form form, List<Phrase> sentences) {
+        if (!sentences.isEmpty()) {
             form.section(Phrase.of("outage.next"))
-                    .add(Widgets.paragraph(form.messages().text("outage.first")));
+                    .add(
+                            Widgets.paragraph(
+                                    form.messages().text(new Phrase.Joined(" ", sentences))));
         }
     }
 

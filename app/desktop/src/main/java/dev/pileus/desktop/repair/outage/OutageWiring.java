@@ -10,6 +10,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.history.HistoryStore;
 import dev.pileus.model.repair.database.DatabaseRepair;
@@ -90,6 +91,7 @@ public final class OutageWiring {
                 .follow(
                         images.map(image -> ClusterOutage.isShownBy(image, context.connection())),
                         this::changed);
+        context.lifetime().follow(images.map(MemberStanding::missing), _ -> askIfShown());
         if (!context.connection().isAnswered()) {
             context.shell().views().show(View.Place.MAP);
         }
@@ -115,7 +117,15 @@ public final class OutageWiring {
             timer(GRACE, this::readHistory).play();
         } else if (down) {
             readHistory();
-        } else if (context.shell().dialog().get().orElse(null) instanceof DiagnosisDialog) {
+        } else {
+            askIfShown();
+        }
+    }
+
+    /// Renews an open diagnosis, unless an outage keeps it recent.
+    private void askIfShown() {
+        if (map.outage().get().isEmpty()
+                && context.shell().dialog().get().orElse(null) instanceof DiagnosisDialog) {
             session.ask();
         }
     }

@@ -20,6 +20,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.start.StartForecast;
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.files.StartLog;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.text.Phrase;
@@ -30,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Starts, stops, restarts, freezes or unfreezes instances.
 ///
@@ -159,13 +161,25 @@ public record PowerChange(
     /// Returns the outages of instances that their members will refuse to start again.
     private List<Effect> failedRestarts(ClusterImage image) {
         var present = instances.stream().flatMap(key -> image.instance(key).stream()).toList();
-        if (power != Power.RESTART || present.isEmpty()) {
+        if ((power != Power.RESTART && power != Power.STOP) || present.isEmpty()) {
             return List.of();
         }
         var converter = new RiskEffects(Effect.Kind.DOWN, Set.of());
         return StartForecast.failedStarts(image, present).stream()
-                .flatMap(risk -> converter.of(risk).stream())
+                .flatMap(risk ->
+                        power == Power.STOP ? finalStops(risk) : converter.of(risk).stream())
                 .toList();
+    }
+
+    private Stream<Effect> finalStops(StartRisk risk) {
+        return risk.instances().stream()
+                .filter(instance -> !deleted.contains(instance.title()))
+                .map(instance ->
+                        Effect.of(
+                                        Effect.Kind.DOWN,
+                                        Affected.of(instance),
+                                        "instances.effect.noStart")
+                                .because(risk.remark().detail()));
     }
 
     @Override

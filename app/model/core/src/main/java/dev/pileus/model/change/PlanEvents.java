@@ -17,8 +17,13 @@ final class PlanEvents {
     /// server's own events tell.
     static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
         if (outcome.isDone() && plan.changesHosts()) {
+            boolean clean = outcome.remarks().stream().allMatch(remark -> remark.tone() == Tone.OK);
             return Optional.of(
-                    event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
+                    event(
+                                    "repaired",
+                                    clean ? Tone.OK : Tone.CAUTION,
+                                    "ownwork.event.repaired",
+                                    plan)
                             .withDetail(
                                     new Phrase.Joined(
                                             " ",

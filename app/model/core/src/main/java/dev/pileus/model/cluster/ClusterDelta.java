@@ -71,13 +71,6 @@ public record ClusterDelta(
                 .toList();
     }
 
-    /// Returns the members whose status changed; a subset of [#members()].
-    public List<Change<MemberImage>> turned() {
-        return members.changed().stream()
-                .filter(change -> change.before().condition() != change.after().condition())
-                .toList();
-    }
-
     /// The difference between two lists whose elements are matched by key.
     public record Changes<T>(List<T> added, List<T> removed, List<Change<T>> changed) {
         public Changes {

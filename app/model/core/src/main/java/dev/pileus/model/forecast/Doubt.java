@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast;
 
-import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
@@ -12,6 +11,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.hosts.services.HostService;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,7 +110,9 @@ public sealed interface Doubt {
                         statuses.contains(MemberStatus.OFFLINE)
                                 && !statuses.contains(MemberStatus.ONLINE))
                 .filter(_ -> !VoterCount.of(image, List.of()).quorum().holds())
-                .map(leader -> new StalledHeartbeats(leader.name(), HeartbeatStall.silentBefore(image.members())));
+                .map(leader ->
+                        new StalledHeartbeats(
+                                leader.name(), HeartbeatStall.silentBefore(image.members())));
     }
 
     private static boolean isOutdated(MemberImage member) {

@@ -7,6 +7,7 @@ import dev.pileus.model.cluster.ClusterUpdate;
 import dev.pileus.model.cluster.ClusterUpdate.Change;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.operations.OperationWork;
 import dev.pileus.model.cluster.operations.OperationWork.OperationStage;
 import dev.pileus.model.cluster.state.OwnWork;
@@ -38,7 +39,8 @@ final class Observer {
         var image = update.image();
         var notices = new ArrayList<Notice>();
         connection(image.link()).ifPresent(notices::add);
-        update.delta().turned().stream()
+        update.delta().members().changed().stream()
+                .filter(change -> status(change.before()) != status(change.after()))
                 .filter(change -> !isTold(change, image))
                 .map(Observer::turned)
                 .forEach(notices::add);
@@ -109,8 +111,15 @@ final class Observer {
                 && member.condition() != MemberStatus.ONLINE;
     }
 
+    /// Returns a member's status, except an Offline that only stalled heartbeats have caused.
+    private static MemberStatus status(MemberImage member) {
+        return member.reachability().probe() == Reachability.Probe.UNRECORDED
+                ? MemberStatus.ONLINE
+                : member.condition();
+    }
+
     private static Notice turned(Change<MemberImage> change) {
-        var after = change.after().condition();
+        var after = status(change.after());
         return new Notice(
                 switch (after) {
                     case OFFLINE -> Severity.ERROR;
@@ -119,7 +128,7 @@ final class Observer {
                     case EVACUATED, EVACUATING, RESTORING -> Severity.INFO;
                 },
                 new Occurrence.StatusChanged(
-                        change.before().condition(), after, change.after().member().message()),
+                        status(change.before()), after, change.after().member().message()),
                 HistorySubject.member(change.after().name()));
     }
 

@@ -112,6 +112,7 @@ public sealed interface Phrase {
         public String in(Messages messages) {
             return parts.stream()
                     .map(part -> part.in(messages))
+                    .filter(text -> !text.isEmpty() || !between.equals(" "))
                     .collect(Collectors.joining(messages.separator(between)));
         }
     }

@@ -37,7 +37,7 @@ class ClusterDeltaTest {
                 ClusterDelta.between(
                         Images.withMembers("m1", "m2"),
                         Images.with(List.of(offline, Images.image("m2")), List.of()));
-        assertThat(delta.turned())
+        assertThat(delta.members().changed())
                 .extracting(change -> change.after().name())
                 .containsExactly("m1");
     }

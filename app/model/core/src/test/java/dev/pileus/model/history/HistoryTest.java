@@ -86,6 +86,18 @@ class HistoryTest {
     }
 
     @Test
+    void recordsNoOutageThatOnlyStalledHeartbeatsShow() {
+        var offline = member("m1", "Offline");
+        see(LIVE, List.of(member("m1", "Online")), List.of());
+        see(LIVE, List.of(offline.with(offline.reachability().unrecorded())), List.of());
+        assertThat(history.entries()).isEmpty();
+        see(LIVE, List.of(offline), List.of());
+        assertThat(history.entries())
+                .extracting(HistoryEntry::severity)
+                .containsExactly(Severity.ERROR);
+    }
+
+    @Test
     void leavesMaintenanceToTheEventsWhileTheyArrive() {
         see(LIVE, List.of(member("m1", "Online")), List.of());
         see(LIVE, List.of(member("m1", "Evacuated")), List.of());

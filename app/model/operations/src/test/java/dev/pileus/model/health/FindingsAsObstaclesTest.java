@@ -18,6 +18,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.status.MobilityTexts;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.instances.InstanceRequest;
@@ -153,6 +154,18 @@ class FindingsAsObstaclesTest {
                 .map(this::obstacles)
                 .allMatch(text -> text.contains("pool default is unavailable"));
         assertThat(List.of(STOP_ALL, power(Power.STOP))).map(this::obstacles).containsOnly("");
+    }
+
+    @Test
+    void aRunningInstanceOnALostPoolCanNeitherMoveNorStartAgain() {
+        cluster.scene.add(GUEST);
+        lose(new Availability.Item("m1", Availability.Kind.POOL, "", "default"));
+
+        assertThat(HealthScene.said(MobilityTexts.of(image(), image().instances().getFirst())))
+                .isEqualTo("no: the pool default is unavailable on m1");
+        assertThat(Planner.plan(power(Power.STOP), PlanFacts.of(image(), "")).effects(image()))
+                .map(effect -> effect.cause().statement())
+                .containsExactly("instances.effect.noStart");
     }
 
     @Test

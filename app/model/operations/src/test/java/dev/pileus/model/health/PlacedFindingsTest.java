@@ -38,7 +38,8 @@ class PlacedFindingsTest {
         health.scene
                 .add(wasRunning("db"))
                 .add(wasRunning("other").device("root", "type=disk", "path=/", "pool=data"))
-                .add(Guest.stopped("elsewhere").on("m3"));
+                .add(Guest.stopped("elsewhere").on("m3"))
+                .running("m2", "web");
         health.warn(Availability.POOL_WARNING, "new", "m2", "");
         var lost = new Availability.Item("m2", Availability.Kind.POOL, "", "default");
         var report = report(new Availability(Map.of(lost, Availability.State.UNAVAILABLE)));
@@ -48,6 +49,7 @@ class PlacedFindingsTest {
                         "m2: Pool default is unavailable",
                         "default: Unavailable on m2",
                         "db: cannot start",
+                        "web: cannot restart",
                         "other: did not start");
         assertThat(HealthScene.said(report.headline())).isEqualTo("1 error, 1 warning.");
         assertThat(report.causes().effectsOf(report.findings().getFirst()))

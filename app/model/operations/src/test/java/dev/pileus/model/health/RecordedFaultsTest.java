@@ -66,7 +66,7 @@ class RecordedFaultsTest {
     void namesThePoolAndTheNetworkThatTheWarningsDoNot() throws Exception {
         assertThat(FaultRecording.of(HealthFault.FAILED_BOOT).replay().findings(Severity.ERROR))
                 .extracting(one -> said(one.headline()))
-                .contains("Pool data is unavailable", "Network lan is unavailable");
+                .contains("Pool data is unavailable on m3", "Network lan is unavailable on m3");
     }
 
     @Test

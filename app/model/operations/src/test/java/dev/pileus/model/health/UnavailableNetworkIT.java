@@ -80,7 +80,10 @@ class UnavailableNetworkIT {
                     HealthWatch.start(
                             api, _ -> new CephSurvey.Unasked(), image, mutes, time, listener)) {
                 await().atMost(PATIENCE)
-                        .until(() -> watched.contains("Network lan is unavailable"));
+                        .until(() ->
+                                watched.stream()
+                                        .anyMatch(said ->
+                                                said.startsWith("Network lan is unavailable on ")));
             }
         } finally {
             Command.of("ip", "link", "delete", link + "m1").run();

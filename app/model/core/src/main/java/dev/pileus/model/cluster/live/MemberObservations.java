@@ -1,6 +1,5 @@
 package dev.pileus.model.cluster.live;
 
-import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -9,6 +8,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.LoadSample;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.state.InstanceMemory;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.cluster.state.MemberMemory;
@@ -205,8 +205,9 @@ public final class MemberObservations {
                             outdated
                                     ? page.evidence.outdated()
                                     : page.evidence.current(now, threshold);
-                    boolean stalled = reachability.probe() == Reachability.Probe.HEARTBEAT
-                            && unrecorded.contains(member.serverName());
+                    boolean stalled =
+                            reachability.probe() == Reachability.Probe.HEARTBEAT
+                                    && unrecorded.contains(member.serverName());
                     return page.image(member, stalled ? reachability.unrecorded() : reachability);
                 })
                 .toList();

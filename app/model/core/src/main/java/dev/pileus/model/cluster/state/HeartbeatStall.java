@@ -1,16 +1,16 @@
 package dev.pileus.model.cluster.state;
 
-import dev.pileus.model.cluster.MemberImage.HeartbeatMessage;
-import java.time.Instant;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.List;
 import dev.pileus.api.ClusterMember;
-import dev.pileus.model.cluster.Reachability;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.HeartbeatMessage;
+import dev.pileus.model.cluster.Reachability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
 
 /// Recognises the members that are listed as Offline only because the leader records no heartbeats,
 /// as after its restart or while it waits for a hung member. Plans still count them as silent,
@@ -33,7 +33,8 @@ public final class HeartbeatStall {
     /// @param threshold the cluster's offline threshold, which is two rounds
     public static Set<String> heardLast(List<ClusterMember> members, Duration threshold) {
         if (members.stream()
-                .noneMatch(member -> member.isLeader() && member.condition() == MemberStatus.OFFLINE)) {
+                .noneMatch(member ->
+                        member.isLeader() && member.condition() == MemberStatus.OFFLINE)) {
             return Set.of();
         }
         var heard = new HashMap<String, Instant>();
@@ -55,7 +56,8 @@ public final class HeartbeatStall {
     /// Returns the members that had gone silent before the heartbeats stalled.
     public static List<String> silentBefore(List<MemberImage> members) {
         if (members.stream()
-                .noneMatch(member -> member.reachability().probe() == Reachability.Probe.UNRECORDED)) {
+                .noneMatch(
+                        member -> member.reachability().probe() == Reachability.Probe.UNRECORDED)) {
             return List.of();
         }
         return members.stream()

@@ -137,7 +137,8 @@ record RemovalForecaster(ClusterImage image, String member) {
         }
         // A member that is really down loses the leadership long before it counts as offline.
         if (known.get().member().isLeader() && known.get().condition() == MemberStatus.OFFLINE) {
-            return List.of(new Obstacle.Unknown(List.of(new Doubt.StalledHeartbeats(member, List.of()))));
+            return List.of(
+                    new Obstacle.Unknown(List.of(new Doubt.StalledHeartbeats(member, List.of()))));
         }
         return switch (roles.meanwhile().state()) {
             case LOST -> List.of(new Obstacle.VoterNeeded(Quorum.of(image)));

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Reason;
@@ -14,10 +15,12 @@ import java.util.Optional;
 public final class InstancePrediction {
     private final ClusterImage image;
     private final ActionRule evacuation;
+    private final Availability.Lookup availability;
 
     public InstancePrediction(ClusterImage image) {
         this.image = image;
         this.evacuation = new ActionRule(image);
+        this.availability = new Availability.Lookup(image);
     }
 
     /// Returns the device or setting that keeps an instance from leaving its member, e.g. in an
@@ -25,6 +28,14 @@ public final class InstancePrediction {
     public Optional<Reason> hindrance(Instance instance) {
         var decision = evacuation.decideWithVolumes(instance, EvacuationMode.AUTOMATIC);
         return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
+    }
+
+    /// Returns the local pool of the instance's root disk if its member cannot use it, so that the
+    /// disk cannot be copied.
+    public Optional<String> lostPool(Instance instance) {
+        return availability
+                .lostRootPool(instance.location(), instance.expandedDevices())
+                .filter(_ -> !RootDisks.shared(image).test(instance));
     }
 
     /// Returns whether an evacuation in this mode moves the instance without stopping it.

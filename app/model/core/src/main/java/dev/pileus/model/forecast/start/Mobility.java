@@ -49,6 +49,10 @@ public final class Mobility {
         if (!stranded && hindrance.isPresent()) {
             return of(hindrance.get());
         }
+        var lost = prediction.lostPool(instance);
+        if (lost.isPresent()) {
+            return Phrase.of("status.movable.pool", lost.get(), instance.location());
+        }
         return membersKnown && !hasTarget(instance)
                 ? Phrase.of("status.movable.noTarget")
                 : stranded

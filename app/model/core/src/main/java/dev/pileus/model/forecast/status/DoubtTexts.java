@@ -36,8 +36,12 @@ public final class DoubtTexts {
             case Doubt.OtherLeader(var member, var named, var listed) ->
                     Phrase.of("status.doubt.otherLeader", member, named, listed);
             case Doubt.StalledHeartbeats(var leader, var silent) ->
-                    silent.isEmpty() ? Phrase.of("status.doubt.heartbeats", leader)
-                    : Phrase.of("status.doubt.heartbeats.after", leader, Phrase.firstOf(silent, MOST, ", "));
+                    silent.isEmpty()
+                            ? Phrase.of("status.doubt.heartbeats", leader)
+                            : Phrase.of(
+                                    "status.doubt.heartbeats.after",
+                                    leader,
+                                    Phrase.firstOf(silent, MOST, ", "));
             case Doubt.JustSilent(var member, var since) ->
                     Phrase.of("status.doubt.justSilent", member, since);
             case Doubt.Unprobed(var member) -> Phrase.of("status.doubt.unprobed", member);

@@ -91,7 +91,7 @@ public final class States {
     /// @param silent whether its member is offline; the status then counts as unknown, whatever was
     ///   last reported
     public static Tone tone(Instance instance, boolean silent) {
-        return silent ? Tone.NEUTRAL : tone(instance);
+        return silent ? Tone.CAUTION : tone(instance);
     }
 
     private static Tone tone(Instance instance) {
@@ -252,7 +252,12 @@ public final class States {
                             .sentences());
         }
         if (HeartbeatStall.covers(member)) {
-            return Optional.of(Phrase.of(member.member().isLeader() ? "status.silent.leader" : "status.silent.unrecorded", member.name()));
+            return Optional.of(
+                    Phrase.of(
+                            member.member().isLeader()
+                                    ? "status.silent.leader"
+                                    : "status.silent.unrecorded",
+                            member.name()));
         }
         if (!member.isSilent()) {
             return Doubt.about(member)

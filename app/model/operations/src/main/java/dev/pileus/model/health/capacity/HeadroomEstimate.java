@@ -101,7 +101,10 @@ final class HeadroomEstimate {
             }
             var running = there.stream().filter(Instance::isUp).toList();
             var moving =
-                    running.stream().filter(one -> prediction.hindrance(one).isEmpty()).toList();
+                    running.stream()
+                            .filter(one -> prediction.hindrance(one).isEmpty())
+                            .filter(one -> prediction.lostPool(one).isEmpty())
+                            .toList();
             staying += running.size() - moving.size();
 
             if (!moving.isEmpty() && memory.free(member).isEmpty()) {

@@ -9,31 +9,45 @@ import dev.pileus.model.networks.acl.AttachedNic;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The stopped instances that cannot start, because their member lacks a pool or network.
-record BlockedInstances(List<InstanceKey> keys) {
+/// The instances that cannot start, because their member lacks a pool or network.
+///
+/// @param running those that run, and would not come back after a stop
+record BlockedInstances(List<InstanceKey> stopped, List<InstanceKey> running) {
+
     /// Finds the instances on some members that need one of the faulty pools or networks.
     ///
-    /// @param faulty empty if the server has not said which; then the instances count that were
-    ///   last running
+    /// @param faulty empty if the server has not said which; then the stopped instances count that
+    ///   were last running
     static BlockedInstances on(ClusterImage image, Set<String> members, List<Entity> faulty) {
-        var stopped =
+        var there =
                 image.instances().stream()
-                        .filter(instance -> instance.statusCode() == StatusCode.STOPPED)
                         .filter(instance ->
                                 image.members().isEmpty()
                                         ? !members.isEmpty()
                                         : members.contains(instance.location()))
                         .toList();
-        var candidates = image.withInstances(stopped);
+        var candidates = image.withInstances(there);
         var blocked =
                 faulty.isEmpty()
-                        ? stopped.stream()
-                                .filter(instance ->
-                                        instance.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
-                        : faulty.stream().flatMap(entity -> users(candidates, entity));
-        return new BlockedInstances(blocked.map(InstanceKey::of).distinct().toList());
+                        ? there.stream().filter(BlockedInstances::wasRunning).toList()
+                        : faulty.stream().flatMap(entity -> users(candidates, entity)).toList();
+        return new BlockedInstances(
+                keys(blocked, BlockedInstances::isStopped), keys(blocked, Instance::isUp));
+    }
+
+    private static boolean isStopped(Instance instance) {
+        return instance.statusCode() == StatusCode.STOPPED;
+    }
+
+    private static boolean wasRunning(Instance instance) {
+        return isStopped(instance) && instance.volatileKey(Instance.LAST_POWER).equals("RUNNING");
+    }
+
+    private static List<InstanceKey> keys(List<Instance> instances, Predicate<Instance> wanted) {
+        return instances.stream().filter(wanted).map(InstanceKey::of).distinct().toList();
     }
 
     private static Stream<Instance> users(ClusterImage image, Entity entity) {
@@ -51,13 +65,18 @@ record BlockedInstances(List<InstanceKey> keys) {
                         pool.equals(device.get("pool")) && !"false".equals(device.get("required")));
     }
 
-    /// Returns the evidence of the cause, after a sentence that names the instances.
+    /// Returns the evidence of the cause, after the sentences that name the instances.
     Phrase describe(Phrase cause) {
+        return before("health.blocked", stopped, before("health.blocked.running", running, cause));
+    }
+
+    private static Phrase before(String key, List<InstanceKey> keys, Phrase rest) {
         var names = CheckRun.names(keys.stream().map(InstanceKey::title).toList());
-        return keys.isEmpty() ? cause : Phrase.of("health.blocked", keys.size(), names, cause);
+        return keys.isEmpty() ? rest : Phrase.of(key, keys.size(), names, rest);
     }
 
     void addTo(FindingDraft finding) {
-        keys.forEach(key -> finding.onInstance(key, Phrase.of("health.blocked.brief")));
+        stopped.forEach(key -> finding.onInstance(key, Phrase.of("health.blocked.brief")));
+        running.forEach(key -> finding.onInstance(key, Phrase.of("health.blocked.running.brief")));
     }
 }

@@ -1,6 +1,5 @@
 package dev.pileus.model.health.checks;
 
-import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
@@ -11,6 +10,7 @@ import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.cluster.state.ClusterKeys;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.health.CheckCode;
@@ -195,7 +195,10 @@ final class CheckRun {
 
     /// Records that one member could not be checked, and why.
     void couldNotAsk(String member) {
-        var silence = image.member(member).filter(HeartbeatStall::covers).isPresent() ? "health.gap.unrecorded" : "health.gap.silent";
+        var silence =
+                image.member(member).filter(HeartbeatStall::covers).isPresent()
+                        ? "health.gap.unrecorded"
+                        : "health.gap.silent";
         var reason =
                 hasFailed(member)
                         ? silence

@@ -20,7 +20,11 @@ final class FindingDraft {
     /// Shows the finding's headline on a member; does nothing for the empty name of a standalone
     /// server.
     FindingDraft onMember(String name) {
-        return name.isEmpty() ? this : on(new Entity.Member(name), unplaced.headline());
+        return onMember(name, unplaced.headline());
+    }
+
+    FindingDraft onMember(String name, Phrase brief) {
+        return name.isEmpty() ? this : on(new Entity.Member(name), brief);
     }
 
     FindingDraft onInstance(InstanceKey instance, Phrase brief) {

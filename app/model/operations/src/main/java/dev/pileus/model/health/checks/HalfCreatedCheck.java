@@ -90,27 +90,35 @@ final class HalfCreatedCheck implements HealthCheck {
                         .map(entity -> Finding.subject(entity.project(), entity.name()))
                         .toList();
         var blocked = BlockedInstances.on(run.image(), Set.of(first.location()), faulty);
+        var fault =
+                names.isEmpty()
+                        ? Phrase.of("health.unavailable.unnamed." + kind)
+                        : Phrase.of(
+                                "health.unavailable." + kind, CheckRun.names(names), names.size());
+        var members = run.image().members().isEmpty() ? List.<String>of() : List.of(member);
         var finding =
                 run.found(
                         Severity.ERROR,
                         kind + "@" + member,
                         warnings.size(),
-                        names.isEmpty()
-                                ? Phrase.of("health.unavailable.unnamed." + kind)
-                                : Phrase.of(
-                                        "health.unavailable." + kind,
-                                        CheckRun.names(names),
-                                        names.size()),
+                        headline(run, fault, members),
                         blocked.describe(Phrase.of("health.half.on", member, first.lastMessage())),
                         Remedy.open(
                                 Phrase.of(
                                         names.isEmpty()
                                                 ? "health.unavailable.unnamed.advice"
-                                                : "health.unavailable.advice"),
+                                                : "health.unavailable.advice." + kind),
                                 Remedy.Page.WARNINGS));
-        finding.onMember(run.image().members().isEmpty() ? "" : member);
+        members.forEach(name -> finding.onMember(name, fault));
         faulty.forEach(entity -> finding.on(entity, Phrase.of("health.unavailable.brief", member)));
         blocked.addTo(finding);
+    }
+
+    /// Adds the members to a fault, since the pool or network may work on all others.
+    private static Phrase headline(CheckRun run, Phrase fault, List<String> members) {
+        return members.isEmpty() || run.image().members().isEmpty()
+                ? fault
+                : Phrase.of("health.unavailable.where", fault, CheckRun.names(members));
     }
 
     private static Entity entity(Availability.Item item) {
@@ -133,15 +141,17 @@ final class HalfCreatedCheck implements HealthCheck {
         boolean unfinished = status.equals("Pending") || status.equals("Errored");
         var members = own.stream().map(Warning::location).toList();
         var blocked = BlockedInstances.on(run.image(), Set.copyOf(members), List.of(entity));
+        var fault =
+                Phrase.of(
+                        (unfinished ? "health.half." : "health.unavailable.") + kind,
+                        entity.name(),
+                        1);
         var finding =
                 run.found(
                         Severity.ERROR,
                         kind + ":" + Finding.subject(entity.project(), entity.name()),
                         own.size() + (status.equals("Errored") ? 1L : 0L),
-                        Phrase.of(
-                                (unfinished ? "health.half." : "health.unavailable.") + kind,
-                                entity.name(),
-                                1),
+                        unfinished ? fault : headline(run, fault, members),
                         own.isEmpty()
                                 ? Phrase.of("health.half.evidence", status)
                                 : blocked.describe(
@@ -153,14 +163,14 @@ final class HalfCreatedCheck implements HealthCheck {
                                 Phrase.of(
                                         unfinished
                                                 ? "health.half.advice"
-                                                : "health.unavailable.advice"),
+                                                : "health.unavailable.advice." + kind),
                                 entity));
         finding.on(
                 entity,
                 own.isEmpty()
                         ? States.definition(status)
                         : Phrase.of("health.unavailable.brief", CheckRun.names(members)));
-        members.forEach(finding::onMember);
+        members.forEach(name -> finding.onMember(name, fault));
         blocked.addTo(finding);
     }
 

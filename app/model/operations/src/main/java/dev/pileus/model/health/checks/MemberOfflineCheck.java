@@ -1,8 +1,8 @@
 package dev.pileus.model.health.checks;
 
-import dev.pileus.model.cluster.state.OwnWork;
-import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.cluster.state.HeartbeatStall;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
@@ -35,14 +35,20 @@ final class MemberOfflineCheck implements HealthCheck {
             if (member.condition() == MemberStatus.OFFLINE
                     && !(stalled.isPresent() && HeartbeatStall.covers(member))
                     && !OwnWorkFindings.outage(run, member)) {
-                var heard = member.silentSince()
-                                        .map(since -> Phrase.of("health.offline.since", since))
-                                        .orElse(Phrase.of("health.offline.never"));
+                var heard =
+                        member.silentSince()
+                                .map(since -> Phrase.of("health.offline.since", since))
+                                .orElse(Phrase.of("health.offline.never"));
                 run.found(
                                 Severity.ERROR,
                                 member.name(),
                                 Phrase.of("health.offline", member.name()),
- stalled.map(stall -> Phrase.of("health.offline.stalls", heard, stall.leader())).orElse(heard),
+                                stalled.map(stall ->
+                                                Phrase.of(
+                                                        "health.offline.stalls",
+                                                        heard,
+                                                        stall.leader()))
+                                        .orElse(heard),
                                 Remedy.diagnose(Phrase.of("health.offline.advice"), member.name()))
                         .onMember(member.name());
             }

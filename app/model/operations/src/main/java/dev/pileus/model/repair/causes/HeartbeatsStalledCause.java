@@ -1,10 +1,10 @@
 package dev.pileus.model.repair.causes;
 
-import dev.pileus.model.text.Tone;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.Optional;
 
 /// The leader serves, but records no heartbeats. A hung member causes that under any leader, so the

@@ -52,7 +52,8 @@ public final class OutageCauses {
                     new CutOffCause(),
                     START_FAILS,
                     DAEMON_STOPPED,
-                    HEARTBEATS_STALLED, new LogDamagedCause(),
+                    HEARTBEATS_STALLED,
+                    new LogDamagedCause(),
                     new UnavailableCause());
 
     /// What is said of a member without a fault. The first that applies counts.

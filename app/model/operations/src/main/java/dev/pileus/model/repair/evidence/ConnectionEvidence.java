@@ -205,9 +205,10 @@ public final class ConnectionEvidence implements EvidenceSource {
     private List<ClusterMember> listWithLeader(
             Endpoint endpoint, Collection<List<ClusterMember>> leaderless) {
         var members = list(endpoint);
-        if (!Roster.isStalled(members) && members.stream()
-                .noneMatch(member ->
-                        member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
+        if (!Roster.isStalled(members)
+                && members.stream()
+                        .noneMatch(member ->
+                                member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
             leaderless.add(members);
             throw new IllegalStateException(endpoint + " knows no leader");
         }

@@ -133,9 +133,10 @@ public final class EvidenceRun {
 
     private void ask(MemberReading reading) {
         boolean counted =
-                reading.stalled() || reading.listed()
-                        .filter(entry -> entry.condition() != MemberStatus.OFFLINE)
-                        .isPresent();
+                reading.stalled()
+                        || reading.listed()
+                                .filter(entry -> entry.condition() != MemberStatus.OFFLINE)
+                                .isPresent();
         var relayed = counted ? source.relay(reading.member()) : PortReading.UNASKED;
         update(reading, before -> before.withRelayed(relayed));
         if (!reading.withRelayed(relayed).isUp()) {

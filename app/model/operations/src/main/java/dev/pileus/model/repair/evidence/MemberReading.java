@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// All that was read about one member.
 ///
 /// @param listed its entry in the list of a cluster that works
-/// @param stalled whether the leader records no heartbeats, so that the listed status proves nothing
+/// @param stalled whether the leader records no heartbeats, so that the listed status proves
+///   nothing
 /// @param relayed its answer to a request that the cluster has forwarded
 /// @param complete whether no more is going to be read
 public record MemberReading(
@@ -30,7 +31,7 @@ public record MemberReading(
         return new MemberReading(
                 member,
                 Optional.ofNullable(roster.listed().get(member.name())),
- roster.isStalled(),
+                roster.isStalled(),
                 PortReading.UNASKED,
                 PortReading.UNASKED,
                 HostReading.UNASKED,

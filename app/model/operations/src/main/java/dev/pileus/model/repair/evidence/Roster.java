@@ -1,13 +1,13 @@
 package dev.pileus.model.repair.evidence;
 
-import dev.pileus.api.MemberStatus;
-import java.util.Collection;
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,11 +119,11 @@ public record Roster(
         if (members.stream().anyMatch(member -> member.condition() == MemberStatus.ONLINE)) {
             return false;
         }
-        var voters = members.stream().filter(member -> member.isVoter() || member.isLeader()).toList();
-        long offline = voters.stream().filter(voter -> voter.condition() == MemberStatus.OFFLINE).count();
-        return members.stream().anyMatch(ClusterMember::isLeader)
-                
-                && 2 * offline >= voters.size();
+        var voters =
+                members.stream().filter(member -> member.isVoter() || member.isLeader()).toList();
+        long offline =
+                voters.stream().filter(voter -> voter.condition() == MemberStatus.OFFLINE).count();
+        return members.stream().anyMatch(ClusterMember::isLeader) && 2 * offline >= voters.size();
     }
 
     /// Says where the list comes from.

@@ -38,7 +38,7 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
     private static final String KEY = "members.restart.";
 
     /// Offers a restart for each daemon that runs and does not answer for no other reason, and for
-    /// a leader whose heartbeats stall although no member is faulty.
+    /// a leader whose heartbeats stall although no member is faulty. That may end by itself.
     static Stream<WayOut> offers(ClusterDiagnosis diagnosis) {
         var faulty = diagnosis.faulty();
         var candidates =
@@ -51,12 +51,19 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
                                                 || member.has(OutageCauses.NOT_LISTENING));
         return candidates
                 .filter(member -> HostRepairSteps.obstacle(member.reading()).isEmpty())
-                .map(member -> new WayOut(WayOut.Kind.RESTART, List.of(member.name()), !isSuspended(member.reading())));
+                .map(member ->
+                        new WayOut(
+                                WayOut.Kind.RESTART,
+                                List.of(member.name()),
+                                member.isFaulty() && !isSuspended(member.reading())));
     }
 
     /// A suspended process needs no restart, only a signal.
     private static boolean isSuspended(MemberReading reading) {
-        return reading.state().flatMap(HostState::process).filter(process -> process.isSuspended()).isPresent();
+        return reading.state()
+                .flatMap(HostState::process)
+                .filter(process -> process.isSuspended())
+                .isPresent();
     }
 
     /// Asks all members and this member's host; blocks.
@@ -130,9 +137,15 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
         if (!evidence.roster().hasLeader()) {
             cautions.add(remark(Tone.CAUTION, "noLeader"));
         }
-        var down = evidence.members().stream().filter(other -> !other.isUp()).map(MemberReading::name).toList();
+        var down =
+                evidence.members().stream()
+                        .filter(other -> !other.isUp())
+                        .map(MemberReading::name)
+                        .toList();
         if (evidence.roster().isStalled() && !down.isEmpty() && !down.contains(member)) {
-            cautions.add(Remark.caution("diagnosis.stalled.others", member, Phrase.firstOf(down, 4, ", ")));
+            cautions.add(
+                    Remark.caution(
+                            "diagnosis.stalled.others", member, Phrase.firstOf(down, 4, ", ")));
         }
         if (reading()
                 .flatMap(MemberReading::state)

@@ -13,6 +13,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthScene;
 import dev.pileus.model.health.Remedy;
@@ -58,6 +59,15 @@ class ClusterChecksTest {
         assertThat(cluster.finding(CheckCode.MEMBER_OFFLINE).remedy().step())
                 .isEqualTo(new Remedy.Step.Diagnose());
         assertThat(cluster.outcome(CheckCode.NO_SPARE_VOTE)).isEqualTo("unchecked");
+    }
+
+    @Test
+    void blamesTheMemberThatWentSilentBeforeTheHeartbeatsStalled() {
+        var unrecorded = Reachability.silent(Reachability.Probe.UNRECORDED, Optional.empty());
+        cluster.scene.status("Offline", "m1", "m2", "m3").reach(unrecorded, "m1", "m2");
+
+        assertThat(cluster.outcome(CheckCode.MEMBER_OFFLINE)).isEqualTo("error m3");
+        assertThat(MemberStanding.missing(cluster.image())).containsExactly("m3");
     }
 
     @Test

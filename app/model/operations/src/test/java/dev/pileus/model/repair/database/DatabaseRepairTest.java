@@ -146,7 +146,7 @@ class DatabaseRepairTest {
     @Test
     void callsWhatItCouldNotReadAPossibleLoss() {
         assertThat(effects(Evidence.scene().pending(UnreadPart.Part.INSTANCES)))
-                .contains("DATA_LOST Unknown instances and volumes on m1, m2, m4, m5 may be lost");
+                .contains("DATA_LOST The instances and volumes on m1, m2, m4, m5 may be lost");
     }
 
     @Test
@@ -167,7 +167,7 @@ class DatabaseRepairTest {
                         String.join(
                                 "\n",
                                 Briefings.effects(new DatabaseRepair(diagnosis, "copy"), image)))
-                .contains("may be lost", "m1 held web", "m2 held db")
+                .contains("may be lost", "on m1: web", "on m2: db")
                 .containsOnlyOnce("Replace…")
                 .doesNotContain("kept");
     }

@@ -108,10 +108,11 @@ class HostFaultsTest {
 
     @Test
     void offersToRestartAStalledLeaderIfAllMembersAnswer() {
-        List.of(scene.m1, scene.m2, scene.m3).forEach(member -> member.port(State.SERVES).running());
+        List.of(scene.m1, scene.m2, scene.m3)
+                .forEach(member -> member.port(State.SERVES).running());
 
         assertThat(WayOut.of(scene.diagnosis()))
-                .containsExactly(new WayOut(WayOut.Kind.RESTART, List.of("m1"), true));
+                .containsExactly(new WayOut(WayOut.Kind.RESTART, List.of("m1"), false));
     }
 
     @Test

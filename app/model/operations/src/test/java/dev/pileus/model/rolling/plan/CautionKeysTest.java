@@ -48,7 +48,8 @@ class CautionKeysTest {
         assertDoubt(
                 new Doubt.OtherLeader("m1", "m2", "m3"),
                 "OtherLeader[member=m1, named=m2, listed=m3]");
-        assertDoubt(new Doubt.StalledHeartbeats("m1", List.of("m2")), "StalledHeartbeats[leader=m1]");
+        assertDoubt(
+                new Doubt.StalledHeartbeats("m1", List.of("m2")), "StalledHeartbeats[leader=m1]");
         assertDoubt(
                 new Doubt.JustSilent("m1", Instant.EPOCH),
                 "JustSilent[member=m1, since=1970-01-01T00:00:00Z]");
