@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PeerMember;
@@ -66,6 +67,12 @@ class CertificateIT {
         var stock = StockHome.trustedBy(cluster, Files.createDirectory(directory.resolve("home")));
         try (var window = new LiveConsole(directory.resolve("console"), stock::remotes)) {
             window.connect(cluster.issueTrustToken("certificate"), "prod");
+            cluster.issueTrustToken("alice");
+            cluster.joinToken("m9");
+            window.awaitImage(
+                    "the tokens",
+                    TIMEOUT,
+                    image -> TokenCertificates.holders(image).containsAll(List.of("alice", "m9")));
             window.run("cluster.certificate");
             window.photograph("certificate-choose-" + product);
 
@@ -87,6 +94,7 @@ class CertificateIT {
             window.click("#wizard-next");
             window.awaitSaid("Every member is online");
             window.awaitSaid("A stock client on this computer expects the old one");
+            window.awaitSaid("The unused tokens for alice, m9 will stop working.");
             window.photograph("certificate-checks-" + product);
             window.click("#wizard-next");
             window.awaitSaid("All members present the new certificate.");
@@ -119,9 +127,28 @@ class CertificateIT {
                     image ->
                             image.groups().stream()
                                     .anyMatch(group -> group.name().equals("afterwards")));
+            marksTheOutdatedTokens(window, cluster);
         } finally {
             cluster.client("cluster", "group", "delete", "afterwards");
         }
+    }
+
+    private static void marksTheOutdatedTokens(LiveConsole window, RealCluster cluster) {
+        cluster.issueTrustToken("bob");
+        window.awaitImage(
+                "only the new token",
+                TIMEOUT,
+                image -> TokenCertificates.holders(image).equals(List.of("bob")));
+        window.awaitSaid("Its token is for an old certificate, and no longer works");
+        window.photograph("certificate-outdated-map");
+        window.click("#nav-certificates");
+        window.awaitSaid("token for an old certificate");
+        window.photograph("certificate-outdated-table");
+        window.click("#nav-settings");
+        window.click("#settings-tab-access");
+        window.awaitSaid("Clients refuse it, since the cluster certificate has changed.");
+        window.photographInAllLooks("certificate-outdated-tokens");
+        assertThat(window.saidIn("#access-tokens")).containsOnlyOnce("Copy token");
     }
 
     @Test

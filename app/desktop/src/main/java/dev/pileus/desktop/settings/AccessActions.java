@@ -78,6 +78,7 @@ final class AccessActions {
     private Optional<OpenToken> token(Subject entity) {
         return entity instanceof Entity.Operation(var id)
                 ? OpenToken.find(context.image(), id)
+                        .filter(open -> !open.isOutdated(context.image()))
                 : Optional.empty();
     }
 

@@ -46,7 +46,7 @@ final class AccessPage {
         }
     }
 
-    private record TokenRow(OpenToken open, Phrase expiry) {}
+    private record TokenRow(OpenToken open, Phrase expiry, boolean outdated) {}
 
     AccessPage(ClusterContext context, Messages messages) {
         this.context = context;
@@ -80,12 +80,21 @@ final class AccessPage {
                 .changing(
                         "access-tokens",
                         risks -> Listing.of(tokens(risks.image()), risks.image(), Part.OPERATIONS),
-                        tokens -> draw(tokens, "access.tokens.none", this::token));
+                        this::drawTokens);
+    }
+
+    private List<Node> drawTokens(Listing<TokenRow> tokens) {
+        var nodes = new ArrayList<>(draw(tokens, "access.tokens.none", this::token));
+        if (!tokens.items().isEmpty() && !context.image().capabilities().access().storesTokens()) {
+            nodes.add(Widgets.uncut(messages.text("access.tokens.volatile"), "quiet-text"));
+        }
+        return nodes;
     }
 
     private static List<TokenRow> tokens(ClusterImage image) {
         return OpenToken.in(image).stream()
-                .map(open -> new TokenRow(open, open.expiry(image.takenAt())))
+                .map(open ->
+                        new TokenRow(open, open.expiry(image.takenAt()), open.isOutdated(image)))
                 .toList();
     }
 
@@ -146,11 +155,14 @@ final class AccessPage {
         var open = token.open();
         var copy = CopyBox.button(messages, Phrase.of("access.copy"), open.token().encode());
         copy.setId("access-copy-" + open.operation());
+        Widgets.show(copy, !token.outdated());
         var request = new AccessRequest.RevokeTrustToken(open.operation(), open.name());
         return row(
                 open.name(),
                 Widgets.uncut(open.name(), "settings-name"),
-                new Phrase.Joined(" · ", List.of(open.scope().title(), token.expiry())),
+                token.outdated()
+                        ? Phrase.of("access.outdated")
+                        : new Phrase.Joined(" · ", List.of(open.scope().title(), token.expiry())),
                 copy,
                 Widgets.link(
                         "access-revoke-" + open.operation(),

@@ -1,9 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.api.Operation;
 import dev.pileus.api.TrustToken;
-import dev.pileus.client.CertificateCalls;
 import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.content.Column;
@@ -14,6 +12,8 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.server.AccessList;
 import dev.pileus.model.members.tokens.ExpectedMember;
+import dev.pileus.model.settings.access.OpenToken;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -41,13 +41,17 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
         /// Creates the row of an unused join or trust token.
         ///
         /// @param name the name of the client or member that the token was issued for
-        static Row ofToken(Entity entity, String name, Instant expiry) {
+        static Row ofToken(Entity entity, String name, Instant expiry, boolean outdated) {
             return new Row(
                     entity,
-                    new Certificate(name, "token", false, List.of(), "", "", ""),
+                    new Certificate(
+                            name, outdated ? OUTDATED : "token", false, List.of(), "", "", ""),
                     expiry.equals(TrustToken.NEVER) ? Instant.MAX : expiry);
         }
     }
+
+    /// The type of a token that was issued for an earlier cluster certificate.
+    private static final String OUTDATED = "outdated-token";
 
     /// Number of fingerprint digits shown, as in the `incus` client.
     private static final int SHORT = 12;
@@ -130,17 +134,17 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
                                 Row.ofToken(
                                         new Entity.ExpectedMember(token.serverName()),
                                         token.serverName(),
-                                        token.expiresAt()));
-        return Stream.concat(members, image.operations().stream().flatMap(CertificateTable::token));
-    }
-
-    private static Stream<Row> token(Operation operation) {
-        return CertificateCalls.openToken(operation).stream()
-                .map(token ->
-                        Row.ofToken(
-                                new Entity.Operation(operation.id()),
-                                token.clientName(),
-                                token.expiresAt()));
+                                        token.expiresAt(),
+                                        TokenCertificates.isOutdated(token.fingerprint(), image)));
+        var clients =
+                OpenToken.in(image).stream()
+                        .map(open ->
+                                Row.ofToken(
+                                        new Entity.Operation(open.operation()),
+                                        open.name(),
+                                        open.token().expiresAt(),
+                                        open.isOutdated(image)));
+        return Stream.concat(members, clients);
     }
 
     @Override
@@ -177,6 +181,7 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
                     "oidc",
                     "bearer" ->
                     Phrase.of("views.certificates.type." + certificate.type());
+            case OUTDATED -> Phrase.of("access.outdated.type");
             default -> Phrase.verbatim(certificate.type());
         };
     }

@@ -22,6 +22,7 @@ import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -185,6 +186,8 @@ final class CertificatePages {
                             Phrase.of("certificate.check.clients", clients),
                             Phrase.of("certificate.check.clients.detail")));
         }
+        // What needs attention comes first, since the list may not fit the page.
+        checks.sort(Comparator.comparing(check -> check.mark() == Mark.DONE));
         return CheckList.of(messages, checks);
     }
 
@@ -219,6 +222,8 @@ final class CertificatePages {
                     new Check(mark, Phrase.of("certificate.check.strength"), Phrase.verbatim(kind));
             case CertificateCheck.Usage _ ->
                     new Check(mark, Phrase.of("certificate.check.usage"), Phrase.verbatim(""));
+            case CertificateCheck.Tokens tokens ->
+                    new Check(mark, tokens.caution().headline(), tokens.caution().detail());
             case CertificateCheck.Online online ->
                     new Check(mark, Phrase.of("certificate.check.online"), hindrance(online));
         };

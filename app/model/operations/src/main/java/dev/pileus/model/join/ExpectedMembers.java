@@ -3,6 +3,7 @@ package dev.pileus.model.join;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.members.tokens.ExpectedMember;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +36,9 @@ public record ExpectedMembers(ClusterImage image, List<ExpectedMember> own) {
     /// Returns how far a server has come. A join that this window runs never counts as stalled.
     public Phrase state(ExpectedMember server, Instant now) {
         if (server.token().isPresent()) {
+            if (TokenCertificates.isOutdated(server.token().get().fingerprint(), image)) {
+                return Phrase.of("map.expected.outdated");
+            }
             boolean expired = server.token().get().expiresAt().isBefore(now);
             return Phrase.of(expired ? "map.expected.expired" : "map.expected.waiting");
         }

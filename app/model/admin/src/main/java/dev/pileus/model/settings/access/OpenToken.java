@@ -49,6 +49,10 @@ public record OpenToken(String operation, TrustToken token, ClientScope scope) {
         return token.clientName();
     }
 
+    public boolean isOutdated(ClusterImage image) {
+        return TokenCertificates.isOutdated(token.fingerprint(), image);
+    }
+
     public Phrase expiry(Instant now) {
         if (token.expiresAt().equals(TrustToken.NEVER)) {
             return Phrase.of("access.expiry.never");

@@ -23,17 +23,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes the ACME keys, and follows the cluster to the certificate that it obtains. The console
 /// trusts the authority for the domain from before the write, so that neither this certificate nor
 /// a renewal locks it out.
 ///
 /// @param before the fingerprint of the current cluster certificate
+/// @param tokens the unused tokens that the new certificate outdates
 public record AcmeChange(
         AcmeRequest request,
         String before,
         SettingsPlan settings,
         List<Remark> obstacles,
+        Optional<CertificateCheck.Tokens> tokens,
         Client client)
         implements StepPlan {
     /// The server answers the write only after the challenge, which takes minutes with DNS-01.
@@ -88,9 +91,12 @@ public record AcmeChange(
 
     @Override
     public List<Remark> cautions() {
-        return List.of(
-                new Remark(Tone.CAUTION, text("challenge"), text("challenge.detail")),
-                new Remark(Tone.CAUTION, text("online"), text("online.detail")));
+        var always =
+                Stream.of(
+                        new Remark(Tone.CAUTION, text("challenge"), text("challenge.detail")),
+                        new Remark(Tone.CAUTION, text("online"), text("online.detail")));
+        var outdated = tokens.filter(_ -> !isEmpty()).map(CertificateCheck.Tokens::caution);
+        return Stream.concat(always, outdated.stream()).toList();
     }
 
     @Override

@@ -88,6 +88,7 @@ public record AcmeRequest(String domain, String email, String directory, Optiona
                 image.server().environment().certificateFingerprint(),
                 SettingsPlan.of(image, changes, facts.commands()),
                 obstacles,
+                CertificateCheck.Tokens.of(image),
                 reading.client());
     }
 

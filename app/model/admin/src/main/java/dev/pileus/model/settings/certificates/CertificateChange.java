@@ -218,6 +218,8 @@ public record CertificateChange(
                     case CertificateCheck.Names _ -> "certificate.stop.names";
                     case CertificateCheck.Usage _ -> "certificate.stop.usage";
                     case CertificateCheck.Strength _ -> "certificate.stop.strength";
+                    case CertificateCheck.Tokens _ ->
+                            throw new IllegalArgumentException("Tokens never block a replacement");
                     case CertificateCheck.Online online ->
                             online.silent().isEmpty()
                                     ? "certificate.stop.silence"
@@ -226,14 +228,15 @@ public record CertificateChange(
         return new Remark(Tone.DANGER, Phrase.of(key), Phrase.of(key + ".detail"));
     }
 
-    /// Returns the caution for a doubtful check. Only two checks can be doubtful: the subject
-    /// alternative names and the expiry date.
+    /// Returns the caution for a doubtful check, which concerns the names, the tokens or the
+    /// expiry.
     private static Remark caution(CertificateCheck check) {
-        return new Remark(
-                Tone.CAUTION,
-                check instanceof CertificateCheck.Names names
-                        ? Phrase.of("certificate.plan.unnamed", String.join(", ", names.missing()))
-                        : Phrase.of("certificate.plan.expiring"));
+        return switch (check) {
+            case CertificateCheck.Names names ->
+                    Remark.caution("certificate.plan.unnamed", String.join(", ", names.missing()));
+            case CertificateCheck.Tokens tokens -> tokens.caution();
+            default -> Remark.caution("certificate.plan.expiring");
+        };
     }
 
     private record Replace(CertificateChange plan) implements Task, ServerChange {

@@ -4,12 +4,18 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.settings.access.TokenCertificates;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.trust.Fingerprint;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -73,14 +79,54 @@ public sealed interface CertificateCheck {
     /// @param kind algorithm and size in bits, e.g. `EC 384`
     record Strength(Verdict verdict, String kind) implements CertificateCheck {}
 
+    /// Warns of unused trust and join tokens, which clients refuse with a new certificate.
+    ///
+    /// @param holders the clients and servers for which they were issued
+    record Tokens(List<String> holders) implements CertificateCheck {
+        private static final int NAMED = 10;
+
+        public Tokens {
+            holders = List.copyOf(holders);
+        }
+
+        /// Returns the check; empty if no token is affected.
+        static Optional<Tokens> of(ClusterImage image) {
+            return Optional.of(TokenCertificates.holders(image))
+                    .filter(holders -> !holders.isEmpty())
+                    .map(Tokens::new);
+        }
+
+        @Override
+        public Verdict verdict() {
+            return Verdict.DOUBTFUL;
+        }
+
+        public Remark caution() {
+            return new Remark(
+                    Tone.CAUTION,
+                    Phrase.of(
+                            "certificate.plan.tokens",
+                            Phrase.firstOf(holders, NAMED, ", "),
+                            holders.size()),
+                    Phrase.of("certificate.plan.tokens.detail"));
+        }
+    }
+
     /// Runs all checks on a certificate.
     static List<CertificateCheck> of(X509Certificate certificate, ClusterImage image, Instant now) {
-        return List.of(
-                dates(certificate, now),
-                names(certificate, image),
-                usage(certificate),
-                strength(certificate),
-                online(image));
+        var checks =
+                new ArrayList<CertificateCheck>(
+                        List.of(
+                                dates(certificate, now),
+                                names(certificate, image),
+                                usage(certificate),
+                                strength(certificate),
+                                online(image)));
+        var installed = image.server().environment().certificateFingerprint();
+        if (!Fingerprint.of(certificate).hex().equals(installed)) {
+            Tokens.of(image).ifPresent(checks::add);
+        }
+        return List.copyOf(checks);
     }
 
     private static Dates dates(X509Certificate certificate, Instant now) {

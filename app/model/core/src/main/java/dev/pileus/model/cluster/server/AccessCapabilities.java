@@ -24,6 +24,12 @@ public final class AccessCapabilities {
         return server.config().keySet().stream().anyMatch(key -> key.contains("openfga."));
     }
 
+    /// Returns whether unused tokens outlive the daemon that issued them. Incus and LXD hold them
+    /// in its memory.
+    public boolean storesTokens() {
+        return server.product() == Product.PILEUS;
+    }
+
     /// Returns whether the server can obtain and renew its certificate by ACME.
     public boolean hasAcme() {
         return server.has("acme");
