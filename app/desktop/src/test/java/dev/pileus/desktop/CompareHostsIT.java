@@ -82,7 +82,20 @@ class CompareHostsIT {
             assertThat(sh(hosts.host("srv-d"), APT_FILES)).isEqualTo(files);
             leadsToRollingRuns(window);
             showsTheFindings(window);
+            forgetsARemovedMember(window, hosts);
         }
+    }
+
+    private static void forgetsARemovedMember(LiveConsole window, SeparateHosts hosts) {
+        incus(hosts.host("srv-a"), "cluster remove srv-b");
+        window.awaitImage(
+                "the removal", Duration.ofMinutes(1), image -> image.members().size() == 3);
+        window.click("#nav-members");
+        window.click("#view-tab-compare");
+        window.awaitClickable("#compare-again");
+        assertThat(window.saidIn("#compare")).noneMatch(text -> text.contains("srv-b"));
+        window.awaitSaid("ID range of root");
+        window.photograph("compare-removed");
     }
 
     private static void furnish(SeparateHosts hosts) {

@@ -12,6 +12,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -83,14 +84,13 @@ final class ComparePage {
     }
 
     private void drawProgress() {
-        var text =
-                session.progress
-                        .get()
-                        .or(() ->
-                                session.result
-                                        .get()
-                                        .map(result -> Phrase.of("compare.at", result.at())));
-        progress.setText(messages.text(text.orElse(Phrase.of("compare.reading"))));
+        var age = session.result.get().map(result -> Phrase.of("compare.at", result.at()));
+        var parts = Stream.concat(age.stream(), session.progress.get().stream()).toList();
+        progress.setText(
+                messages.text(
+                        parts.isEmpty()
+                                ? Phrase.of("compare.reading")
+                                : new Phrase.Joined(" · ", parts)));
     }
 
     private void draw() {
@@ -98,6 +98,7 @@ final class ComparePage {
         Widgets.show(summary, session.result.get().isPresent());
         Widgets.show(equalRows, false);
         session.result.get().ifPresent(this::draw);
+        drawProgress();
     }
 
     private void draw(Result result) {

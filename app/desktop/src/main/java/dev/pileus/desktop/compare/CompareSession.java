@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
@@ -44,6 +45,7 @@ final class CompareSession {
     private boolean visible;
     private Instant outdatedAt = Instant.MIN;
     private Optional<HostSettings> comparedWith = Optional.empty();
+    private Set<String> comparedMembers = Set.of();
     private List<Object> idRangesFor = List.of();
 
     record Result(Comparison comparison, boolean hasHostAccess, Instant at) {}
@@ -76,10 +78,18 @@ final class CompareSession {
         }
     }
 
-    /// Starts a comparison that has waited for the image, or whose host access has changed.
+    /// Starts a comparison that has waited for the image, or whose members or host access have
+    /// changed. Drops a result for other members.
     void follow(ClusterImage image) {
         if (!Collections.disjoint(image.pending(), MemberAnswers.PARTS)) {
             return;
+        }
+        var members = Set.copyOf(image.memberNames());
+        if (!members.equals(comparedMembers)) {
+            comparedMembers = members;
+            reading.close();
+            result.set(Optional.empty());
+            outdatedAt = Instant.MIN;
         }
         if (visible && (outdatedAt.equals(Instant.MIN) || !settings(image).equals(comparedWith))) {
             compare();
