@@ -48,7 +48,7 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                         0,
                         RollingNodes.heading(messages, Phrase.of("rolling.stage.checks")),
                         Widgets.gap(),
-                        RollingNodes.link(
+                        Widgets.link(
                                 "rolling-check-again",
                                 messages.text("rolling.checkAgain"),
                                 again)));

@@ -79,7 +79,7 @@ final class HoldPane {
         }
         buttons.getChildren()
                 .add(
-                        RollingNodes.link(
+                        Widgets.link(
                                 "rolling-amend",
                                 messages.text("rolling.amend"),
                                 () -> decisions.session().run.get().ifPresent(decisions::amend)));

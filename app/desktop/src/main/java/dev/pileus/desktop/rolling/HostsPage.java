@@ -59,7 +59,7 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
         for (var preset : HostCommands.presets(image.server().product())) {
             head.getChildren()
                     .add(
-                            RollingNodes.link(
+                            Widgets.link(
                                     "rolling-preset-" + preset.name(),
                                     messages.text("rolling.preset", preset.name()),
                                     () -> inputs.fill(preset.commands())));

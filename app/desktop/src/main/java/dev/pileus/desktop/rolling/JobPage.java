@@ -113,12 +113,12 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         });
         var count = Widgets.label("", "field-title");
         var all =
-                RollingNodes.link(
+                Widgets.link(
                         "rolling-all",
                         messages.text("rolling.all"),
                         () -> inputs.ticked.set(Set.copyOf(inputs.names())));
         var none =
-                RollingNodes.link(
+                Widgets.link(
                         "rolling-none",
                         messages.text("rolling.none"),
                         () -> inputs.ticked.set(Set.of()));

@@ -3,6 +3,7 @@ package dev.pileus.desktop.rolling;
 import static java.util.stream.Collectors.partitioningBy;
 
 import dev.pileus.desktop.change.RemarkBox;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -53,7 +54,7 @@ final class OutputRemark {
                 };
         box.getChildren()
                 .add(
-                        RollingNodes.link(
+                        Widgets.link(
                                 "rolling-show-output", messages.text("rolling.showOutput"), show));
         return box;
     }

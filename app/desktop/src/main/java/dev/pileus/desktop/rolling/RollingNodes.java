@@ -14,7 +14,6 @@ import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The small nodes that the pages of the rolling maintenance share.
 final class RollingNodes {
-    private static final double LINK_HEIGHT = 26;
-
     private RollingNodes() {}
 
     /// Adds the feature's style sheets to a node.
@@ -42,12 +39,6 @@ final class RollingNodes {
         return Widgets.label(
                 messages.language() == Language.ENGLISH ? words.toUpperCase(Locale.ROOT) : words,
                 "caption");
-    }
-
-    static Button link(String id, String text, Runnable action) {
-        var button = Widgets.link(id, text, action);
-        button.setPrefHeight(LINK_HEIGHT);
-        return button;
     }
 
     /// Creates a drop-down list that is bound to a property until `lifetime` ends.

@@ -113,7 +113,7 @@ final class RollingPage {
 
     private void arrange() {
         var guide =
-                RollingNodes.link(
+                Widgets.link(
                         "rolling-guide",
                         messages.text("shell.help.guide"),
                         () -> context.shell().showGuide("rolling.md"));

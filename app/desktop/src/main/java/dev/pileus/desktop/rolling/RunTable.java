@@ -193,10 +193,12 @@ final class RunTable extends VBox {
                 arrange();
             }
             name.setText(member.name());
-            role.setText(messages.text(RunWords.role(member.role())));
+            boolean settled = member.step(Step.SETTLE).filter(StepState::isOver).isPresent();
+            // The role explains the order of the turns, and often changes during the member's own.
+            boolean waits = !ended && !settled && !turn.contains(member.name());
+            role.setText(waits ? messages.text(RunWords.role(member.role())) : "");
             var now = Optional.ofNullable(versions.get(member.name()));
             version.setText(messages.text(VersionTexts.change(member, now)));
-            boolean settled = member.step(Step.SETTLE).filter(StepState::isOver).isPresent();
             time.setText(
                     member.elapsed(messages.moments().now())
                             .filter(_ -> settled || !ended)
@@ -218,6 +220,7 @@ final class RunTable extends VBox {
                                         RunWords.status(one)))
                         .ifPresent(text -> spoken.add(messages.text(text)));
             }
+            spoken.removeIf(String::isEmpty);
             setAccessibleText(String.join(", ", spoken));
         }
 

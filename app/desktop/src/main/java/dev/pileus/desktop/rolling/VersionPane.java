@@ -46,7 +46,7 @@ final class VersionPane extends VBox {
         this.session = session;
         this.messages = messages;
         again =
-                RollingNodes.link(
+                Widgets.link(
                         "rolling-ask-versions", messages.text("rolling.versions.ask"), this::ask);
         head =
                 Widgets.row(

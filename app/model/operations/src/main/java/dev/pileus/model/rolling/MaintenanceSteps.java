@@ -6,6 +6,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.move.MoveMark;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
 final class MaintenanceSteps implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceSteps.class);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(15);
+    private static final int NAMED = 20;
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private final RunContext context;
@@ -163,6 +165,7 @@ final class MaintenanceSteps implements AutoCloseable {
         if (!context.passes(gates, List.of(name), Step.RESTORE)) {
             return false;
         }
+        noteStrays(member, survey);
         var plan = CapacityRules.restoreForecast(survey.image(), name);
         if (!survey.status(name).inMaintenance() && plan.moves().isEmpty()) {
             return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
@@ -174,6 +177,28 @@ final class MaintenanceSteps implements AutoCloseable {
         var keys = running.stream().map(key -> RunBaseline.returning(member, key)).toList();
         context.advance(draft -> draft.accept(Set.copyOf(keys)));
         return begin(Step.RESTORE, member, plan, survey);
+    }
+
+    /// Notes the instances that ran on the member, and that wait for the restore of another one.
+    private void noteStrays(MemberRun member, RunSurvey survey) {
+        var ran = Set.copyOf(member.instances());
+        var strays =
+                survey.image().instances().stream()
+                        .filter(instance -> ran.contains(InstanceKey.of(instance)))
+                        .filter(instance -> !instance.location().equals(member.name()))
+                        .filter(Origins::isAway)
+                        .filter(instance -> !Origins.of(instance).equals(member.name()))
+                        .map(instance -> InstanceKey.of(instance).title())
+                        .toList();
+        var note =
+                Remark.caution(
+                        "rollingrun.note.strays",
+                        Phrase.firstOf(strays, NAMED, ", "),
+                        member.name(),
+                        strays.size());
+        if (!strays.isEmpty() && !context.run().notes().contains(note)) {
+            context.advance(draft -> draft.note(note));
+        }
     }
 
     /// Starts what a step has stopped, in case that its failure was not seen as it happened.

@@ -9,8 +9,11 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.rolling.state.Hold;
 import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.text.Language;
 import dev.pileus.model.text.LoginTexts;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,22 @@ class MaintenanceStepsTest {
         console.until(_ -> cluster.done(Step.RESTORE).size() == 2);
 
         assertThat(cluster.started).containsExactly(new InstanceKey("default", "web"));
+    }
+
+    @Test
+    void notesTheInstancesThatDoNotReturn() {
+        var visitor = Guest.running("api").with(Instance.EVACUATE_ORIGIN, "removed");
+        cluster.extras =
+                scene -> scene.add(visitor.on(cluster.done(Step.EVACUATE).isEmpty() ? "m4" : "m1"));
+        assertThat(console.reason()).contains("api came from removed");
+
+        console.answer(Hold.Choice.APPROVE);
+        console.finish();
+
+        assertThat(console.run().notes())
+                .map(note ->
+                        new Messages(Language.ENGLISH, Clock.systemUTC()).text(note.sentences()))
+                .containsOnlyOnce("api ran on m4, but does not return to it.");
     }
 
     private static Guest displaced(Guest guest) {
