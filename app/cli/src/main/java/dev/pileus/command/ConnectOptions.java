@@ -19,6 +19,7 @@ import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.fleet.FleetEntry;
 import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.shutdown.ShutdownNote;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
@@ -193,6 +194,10 @@ public final class ConnectOptions {
                                     Optional.ofNullable(passphraseFile));
         } catch (CommandLineLogin.LoginException failed) {
             throw new CommandFailure(failed.words());
+        }
+        var shutdown = ShutdownNote.behind(opening, connector, invocation.directory());
+        if (shutdown.isPresent()) {
+            throw new CommandFailure(ShutdownNote.explain(shutdown.get(), opening));
         }
         var connection = opened(invocation, opening);
         var remote =

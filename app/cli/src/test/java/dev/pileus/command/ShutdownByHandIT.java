@@ -98,6 +98,31 @@ class ShutdownByHandIT {
         }
     }
 
+    @Test
+    @RealIncus
+    void commandsNameTheShutdownOfASilentCluster() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2))) {
+            var address = "--connect=" + cluster.member("m1").address();
+            console().run("check", address, "--token", cluster.issueTrustToken("console"));
+            var file = directory.resolve("down").toString();
+            cluster.issueTrustToken("alice");
+            assertThat(console().run("plan", "shutdown", address, "-o", file).out())
+                    .contains("The unused token for alice will be lost");
+            assertThat(console().run("apply", file, "--yes").out())
+                    .contains("Do not cut the power");
+            List.of("m1", "m2").forEach(cluster::killDaemon);
+
+            var check = console().run("check", address);
+
+            assertThat(check.status()).isEqualTo(CheckResult.UNKNOWN);
+            assertThat(check.out())
+                    .containsSubsequence(
+                            "The cluster is shut down (", "this is an outage", "Nothing listens");
+            assertThat(console().run("check", "--all").out())
+                    .contains("The cluster is shut down (");
+        }
+    }
+
     private static boolean isStopping(ServerClient server) {
         return server.operations().list().stream().anyMatch(OperationKind.STOPPING::isRunning);
     }

@@ -3,12 +3,16 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,11 +52,17 @@ class ShutdownWindowIT {
             Desktop.act(window.console().shell()::closeDialog);
             window.awaitClickable("#shutdown-start");
             window.photograph("shutdown-map");
+            assertThat(window.saidIn("#maintenance-tray")).doesNotContainAnyElementsOf(MEMBERS);
 
             MEMBERS.forEach(cluster::killDaemon);
             window.awaitClickable("#outage-others");
+            window.photograph("shutdown-asking");
+            assertThat(window.saidIn("#outage-banner"))
+                    .anyMatch(text -> text.startsWith("The cluster is shut down"))
+                    .contains("Details")
+                    .noneMatch(text -> text.contains("lab"));
             window.awaitSaid("once the daemons of 2 of m1, m2, m3 run");
-            window.photograph("shutdown-off");
+            window.photographInAllLooks("shutdown-off");
             window.click("#outage-others");
             window.awaitClickable("#diagnosis-of-m3");
             assertThat(window.shows("#diagnosis-repair")).isFalse();
@@ -62,6 +72,7 @@ class ShutdownWindowIT {
             cluster.launchDaemon("m2");
             cluster.startDaemon("m1");
             window.awaitClickable("#shutdown-start");
+            assertThat(notices(window)).anyMatch(text -> text.contains("Do not cut the power"));
             window.click("#shutdown-start");
             window.awaitClickable("#plan-run");
             window.photograph("startup-plan");
@@ -69,8 +80,18 @@ class ShutdownWindowIT {
             window.awaitSaid("all 2 instances run again");
             window.awaitShown("no banner", () -> !window.shows("#shutdown-banner"));
             window.photograph("startup-done");
+            assertThat(notices(window)).noneMatch(text -> text.contains("Do not cut the power"));
             assertThat(cluster.client("list", "-f", "csv", "-c", "ns").lines())
                     .containsExactly("db,RUNNING", "web,RUNNING");
         }
+    }
+
+    private static List<String> notices(LiveConsole window) {
+        var english = new Messages(Language.ENGLISH, Clock.systemUTC());
+        return FxThread.ask(() ->
+                window.console().shell().notices().stream()
+                        .map(WindowNotice::text)
+                        .map(english::text)
+                        .toList());
     }
 }

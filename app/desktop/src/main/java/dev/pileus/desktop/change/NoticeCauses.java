@@ -3,7 +3,9 @@ package dev.pileus.desktop.change;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.resources.edits.ResourceDeletion;
 import java.util.HashMap;
@@ -19,6 +21,12 @@ final class NoticeCauses {
 
     /// The lost members that each notice of a repair still asks to remove.
     private final Map<WindowNotice, Set<String>> removals = new HashMap<>();
+
+    /// The notices of shutdowns, and whether each says that the hosts are off.
+    private final Map<WindowNotice, Boolean> shutdowns = new HashMap<>();
+
+    private boolean wasSilent;
+    private boolean wasShutDown;
 
     /// Watches the causes of notices.
     ///
@@ -40,6 +48,12 @@ final class NoticeCauses {
         }
     }
 
+    /// Records that a notice tells whether the power may be cut. It goes when the startup begins
+    /// or, if it says that the hosts are off, when the cluster answers again.
+    void untilStartup(WindowNotice notice, boolean hostsOff) {
+        shutdowns.put(notice, hostsOff);
+    }
+
     /// Removes the failures of equal changes, and of creations that this one settles. Any other
     /// change may have left their cause in place.
     void succeeded(PlannedChange change) {
@@ -59,8 +73,26 @@ final class NoticeCauses {
         };
     }
 
-    /// Removes the notices whose members have each left, even if a new host has since taken a name.
     void observe(ClusterImage image) {
+        observeShutdown(image);
+        observeRemovals(image);
+    }
+
+    private void observeShutdown(ClusterImage image) {
+        boolean silent = image.link() instanceof Link.Interrupted;
+        boolean shutDown = OwnWork.of(image).shutdown().isPresent();
+        shutdowns.forEach((notice, hostsOff) -> {
+            if ((wasShutDown && !shutDown) || (hostsOff && wasSilent && !silent)) {
+                notices.remove(notice);
+            }
+        });
+        shutdowns.keySet().retainAll(notices);
+        wasSilent = silent;
+        wasShutDown = shutDown;
+    }
+
+    /// Removes the notices whose members have each left, even if a new host has since taken a name.
+    private void observeRemovals(ClusterImage image) {
         if (removals.isEmpty() || image.members().isEmpty()) {
             return;
         }

@@ -10,6 +10,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.Recheck;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.repair.database.DatabaseRepair;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -115,6 +116,12 @@ final class PlanNotices {
                 .ifPresent(choices::add);
         choices.add(WindowNotice.Choice.details(whileShown(report.details())));
         var notice = new WindowNotice(tone(outcome), outcome.summary(), choices);
+        if (report.change()
+                .claim()
+                .filter(claim -> claim.kind() == WorkClaim.Kind.SHUTDOWN)
+                .isPresent()) {
+            causes.untilStartup(notice, outcome.isDone());
+        }
         if (!outcome.isDone()) {
             causes.untilSuccess(notice, report.change());
         } else if (report.change() instanceof DatabaseRepair repair) {

@@ -59,6 +59,8 @@ final class MaintenanceTray extends HBox {
         scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.AS_NEEDED);
         scroll.setFitToHeight(true);
+        // Takes only the width that the words leave, however many cards there are.
+        scroll.setPrefWidth(0);
         HBox.setHgrow(scroll, Priority.ALWAYS);
         getStyleClass().add("maintenance-tray");
         setId("maintenance-tray");

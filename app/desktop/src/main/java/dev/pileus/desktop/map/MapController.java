@@ -12,6 +12,8 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.Restarts;
+import dev.pileus.model.cluster.work.ShutdownRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.RaftOverview;
 import dev.pileus.model.forecast.move.MoveMark;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -351,8 +354,15 @@ public final class MapController {
     }
 
     private void drawPresent() {
-        var resting =
-                cards.values().stream().filter(card -> card.condition().inMaintenance()).toList();
+        // The members of a shutdown stay in their lanes, since the tray cannot hold them all.
+        var shutDown =
+                Set.copyOf(
+                        WorkRecords.shutdownIn(shown)
+                                .map(ShutdownRecord::members)
+                                .orElse(List.of()));
+        Predicate<CardContent> inTray =
+                card -> card.condition().inMaintenance() && !shutDown.contains(card.member());
+        var resting = cards.values().stream().filter(inTray).toList();
         tray.show(resting, selection.members(), underway, Restarts.in(shown), dropRow.isLow());
         dropRow.fitToTray();
         Widgets.show(dropRow, true);
@@ -364,7 +374,8 @@ public final class MapController {
                                 expected,
                                 lanes.get() == LaneMode.GROUPS ? groupNames : List.of(),
                                 view,
-                                card -> card.dots().size() + facts.moves().to(card.member()).size())
+                                card -> card.dots().size() + facts.moves().to(card.member()).size(),
+                                inTray)
                         .withImpacts(lane ->
                                 lanes.get() == LaneMode.FAILURE_DOMAINS
                                         ? Optional.ofNullable(impacts.get(lane.name()))

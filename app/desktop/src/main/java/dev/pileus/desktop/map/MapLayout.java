@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
@@ -114,19 +115,28 @@ record MapLayout(
             Collection<ExpectedMember> expected,
             Collection<String> laneNames,
             Viewport view) {
-        return of(mode, cards, expected, laneNames, view, card -> card.dots().size());
+        return of(
+                mode,
+                cards,
+                expected,
+                laneNames,
+                view,
+                card -> card.dots().size(),
+                card -> card.condition().inMaintenance());
     }
 
     /// Computes the map layout for cards that may list more than their own instances.
     ///
     /// @param lines counts the rows of a card; not called for a large cluster
+    /// @param inTray selects the members that stand in the tray instead of their lanes
     static MapLayout of(
             LaneMode mode,
             Collection<CardContent> cards,
             Collection<ExpectedMember> expected,
             Collection<String> laneNames,
             Viewport view,
-            ToIntFunction<CardContent> lines) {
+            ToIntFunction<CardContent> lines,
+            Predicate<CardContent> inTray) {
         if (mode == LaneMode.RAFT) {
             return RaftRows.of(cards);
         }
@@ -138,7 +148,7 @@ record MapLayout(
         for (var card : cards) {
             for (var lane : mode == LaneMode.GROUPS ? card.groups() : List.of(card.home())) {
                 var standing = byLane.computeIfAbsent(lane, _ -> new ArrayList<>());
-                var rests = card.condition().inMaintenance();
+                var rests = inTray.test(card);
                 (rests ? resting.computeIfAbsent(lane, _ -> new ArrayList<>()) : standing)
                         .add(card);
             }

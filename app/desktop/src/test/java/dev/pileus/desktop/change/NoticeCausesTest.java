@@ -10,6 +10,8 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
@@ -43,6 +45,21 @@ class NoticeCausesTest {
 
         causes.observe(SampleCluster.without("node3"));
         assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void thatTheHostsAreOffIsWithdrawnWhenTheClusterAnswersAgain() {
+        var byHand = WindowNotice.of(Tone.CAUTION, Phrase.verbatim("Power them off"));
+        notices.add(byHand);
+        causes.untilStartup(notice, true);
+        causes.untilStartup(byHand, false);
+        var lost = new Link.Interrupted(new Trouble.NoAnswer("no answer"), SampleCluster.NOW);
+        causes.observe(SampleCluster.image());
+        causes.observe(SampleCluster.interrupted(lost));
+        assertThat(notices).containsExactly(notice, byHand);
+
+        causes.observe(SampleCluster.image());
+        assertThat(notices).containsExactly(byHand);
     }
 
     @Test

@@ -93,7 +93,8 @@ class EdgeRoutesTest {
                 List.of(expected),
                 List.of(),
                 view,
-                card -> Math.floorMod(card.member().hashCode(), 7));
+                card -> Math.floorMod(card.member().hashCode(), 7),
+                card -> card.condition().inMaintenance());
     }
 
     private static Rectangle2D box(Point2D one, Point2D other) {

@@ -241,7 +241,8 @@ class MapLayoutTest {
                         view,
                         _ -> {
                             throw new AssertionError("counted");
-                        });
+                        },
+                        _ -> false);
 
         assertThat(layout.isListing()).isFalse();
     }

@@ -9,10 +9,15 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
@@ -60,12 +65,11 @@ record OutageBanner(
                     var now = state.getValue();
                     boolean repairs = repairing.getValue();
                     var way = now.recommended().filter(_ -> !repairs);
-                    ToneStyle.paint(banner, now.summary().tone());
+                    var summary = summary(now);
+                    ToneStyle.paint(banner, summary.tone());
                     headline.setText(
                             messages.text(
-                                    repairs
-                                            ? Phrase.of("outage.repairing")
-                                            : now.summary().headline()));
+                                    repairs ? Phrase.of("outage.repairing") : summary.headline()));
                     detail.setText(
                             repairs
                                     ? messages.text("outage.repairing.detail")
@@ -74,24 +78,48 @@ record OutageBanner(
                     main.setText(way.map(WayOut::title).map(messages::text).orElse(""));
                     Widgets.show(main, way.isPresent());
                     others.setText(
-                            messages.text(way.isPresent() ? "outage.others" : "outage.causes"));
+                            messages.text(
+                                    way.isPresent()
+                                            ? "outage.others"
+                                            : isShutDown(now)
+                                                    ? "outage.details"
+                                                    : "outage.causes"));
                 };
         lifetime.follow(state, _ -> show.run());
         lifetime.follow(repairing, _ -> show.run());
         return banner;
     }
 
+    /// Returns the summary of the diagnosis or, until there is one, a known shutdown.
+    private Remark summary(State now) {
+        return shutdown(now)
+                .filter(_ -> !now.hasResult())
+                .map(known -> new Remark(Tone.NEUTRAL, known.headline(), now.summary().headline()))
+                .orElseGet(now::summary);
+    }
+
+    /// Returns the shutdown that this computer has noted, or that the last image shows.
+    private Optional<ShutdownRecord> shutdown(State now) {
+        return now.diagnosis()
+                .map(known -> known.evidence().shutdown())
+                .orElseGet(() -> OwnWork.of(cluster.image().get()).shutdown());
+    }
+
+    private boolean isShutDown(State now) {
+        return shutdown(now).isPresent() && summary(now).tone() == Tone.NEUTRAL;
+    }
+
     /// Adds the connection's own error, unless a shutdown or the fault of a member explains it.
     private String detail(State now, Messages messages) {
-        var detail = messages.text(now.summary().detail());
+        var detail = messages.text(summary(now).detail());
         boolean explained =
-                now.diagnosis()
-                        .filter(known ->
-                                known.complete()
-                                        && (known.evidence().shutdown().isPresent()
-                                                || (!known.isOutOfReach()
-                                                        && !known.faulty().isEmpty())))
-                        .isPresent();
+                shutdown(now).isPresent()
+                        || now.diagnosis()
+                                .filter(known ->
+                                        known.complete()
+                                                && !known.isOutOfReach()
+                                                && !known.faulty().isEmpty())
+                                .isPresent();
         if (explained || !(cluster.image().get().link() instanceof Link.Interrupted lost)) {
             return detail;
         }

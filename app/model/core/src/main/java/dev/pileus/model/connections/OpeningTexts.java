@@ -150,8 +150,14 @@ public final class OpeningTexts {
     }
 
     private static String server(Opening opening) {
-        return opening.connection().endpoints().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining(", "));
+        var connection = opening.connection();
+        var addresses =
+                connection.endpoints().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", "));
+        // The texts need a subject in the singular.
+        return connection.endpoints().size() > 1 && !connection.name().isBlank()
+                ? connection.name() + " (" + addresses + ")"
+                : addresses;
     }
 }

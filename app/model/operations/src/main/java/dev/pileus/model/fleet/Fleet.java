@@ -12,6 +12,7 @@ import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.shutdown.ShutdownNote;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,7 +120,11 @@ public final class Fleet {
             throws InterruptedException {
         var opening = open(entry);
         if (!(opening instanceof Opening.Opened(var connection))) {
-            return unknown(entry, start, UnknownReason.of(opening));
+            var reason =
+                    ShutdownNote.behind(opening, connector, book.directory())
+                            .map(shutdown -> UnknownReason.of(shutdown, opening))
+                            .orElseGet(() -> UnknownReason.of(opening));
+            return unknown(entry, start, reason);
         }
         try (connection) {
             connection.mark(new SavedConnection.ConnectionMark(connection.mark().purpose(), true));

@@ -1,12 +1,14 @@
 package dev.pileus.model.fleet;
 
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Troubles;
 import dev.pileus.model.fleet.ClusterSummary.Recovery;
+import dev.pileus.model.shutdown.ShutdownNote;
 import dev.pileus.model.text.Phrase;
 
 /// Why a cluster could not be checked.
@@ -34,6 +36,11 @@ record UnknownReason(Phrase brief, Phrase detail, Recovery recovery) {
                     of("fleet.reason.passphrase", detail);
             default -> of(detail);
         };
+    }
+
+    static UnknownReason of(ShutdownRecord shutdown, Opening opening) {
+        return new UnknownReason(
+                shutdown.headline(), ShutdownNote.explain(shutdown, opening), Recovery.RETRY);
     }
 
     private static UnknownReason of(String key, Phrase detail) {

@@ -5,8 +5,13 @@ import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ClusterIdentity;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.connections.Troubles;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +36,21 @@ public record ShutdownNote(JsonFile<ShutdownRecord> file) {
 
     public Optional<ShutdownRecord> read() {
         return file.readIfUsable();
+    }
+
+    /// Returns the noted shutdown that explains why a connection has failed to open.
+    public static Optional<ShutdownRecord> behind(
+            Opening opening, Connector connector, Path directory) {
+        return opening instanceof Opening.Failed(var connection, var trouble)
+                        && Troubles.mayNeedRepair(trouble)
+                ? in(directory, connector.lastCluster(connection)).read()
+                : Optional.empty();
+    }
+
+    /// Names the shutdown, and then the connection's error, since the note may be outdated.
+    public static Phrase explain(ShutdownRecord shutdown, Opening opening) {
+        var error = new Phrase.Told(messages -> new OpeningTexts(messages).of(opening));
+        return Phrase.of("shutdown.state.unanswered", shutdown.headline(), error);
     }
 
     /// Keeps what a current image shows.

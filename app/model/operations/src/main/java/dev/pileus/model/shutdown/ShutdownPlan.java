@@ -23,6 +23,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.hosts.services.CephFlags;
 import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -134,6 +135,10 @@ record ShutdownPlan(
                         .filter(acme -> acme.isDue(image.takenAt().plus(LONG_OUTAGE)))
                         .isPresent()) {
             cautions.add(Remark.caution("shutdown.acme"));
+        }
+        var holders = TokenCertificates.holders(image);
+        if (!holders.isEmpty() && !image.capabilities().access().storesTokens()) {
+            cautions.add(Remark.neutral("shutdown.tokens", Lists.named(holders), holders.size()));
         }
         var limits = image.instances().stream().filter(Instance::isUp).map(InstanceStops::limit);
         cautions.addAll(ShutdownLimit.remarks(limits.filter(ShutdownLimit::forces).toList()));

@@ -59,6 +59,17 @@ public final class OwnWork {
         return WorkRecords.shutdownIn(image).filter(ShutdownRecord::holds);
     }
 
+    /// Returns whether a shutdown has come so far that the member's host is meant to go off.
+    public boolean isShutDown(MemberImage member) {
+        return shutdown()
+                .filter(one ->
+                        one.stage() == ShutdownRecord.Stage.OFF
+                                || member.condition().inMaintenance())
+                .filter(one ->
+                        one.hosts().stream().anyMatch(host -> host.name().equals(member.name())))
+                .isPresent();
+    }
+
     /// Returns the run if it is this member's turn.
     public Optional<RunProgress> turnOf(String member) {
         return run.filter(one -> one.members().contains(member));

@@ -16,6 +16,9 @@ public record MemberStanding(Tone tone, Phrase name) {
         if (OwnWork.isLeftOut(member)) {
             return of(member);
         }
+        if (member.reachability().hasFailed() && work.isShutDown(member)) {
+            return new MemberStanding(Tone.NEUTRAL, States.name(member));
+        }
         if (activity.isEmpty()) {
             // The server knows nothing of a job until the console has made its own moves.
             return work.jobOn(member.name())
@@ -30,10 +33,13 @@ public record MemberStanding(Tone tone, Phrase name) {
         return new MemberStanding(work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION, activity.get());
     }
 
-    /// Returns the sorted names of the members that do not answer although no run expects that.
+    /// Returns the sorted names of the members that do not answer although no run or shutdown
+    /// expects that.
     public static List<String> missing(ClusterImage image) {
+        var work = OwnWork.of(image);
         return States.silent(image).stream()
-                .filter(Predicate.not(OwnWork.of(image)::expectsOutage))
+                .filter(Predicate.not(work::expectsOutage))
+                .filter(name -> image.member(name).filter(work::isShutDown).isEmpty())
                 .filter(name -> image.member(name).filter(HeartbeatStall::covers).isEmpty())
                 .sorted()
                 .toList();
