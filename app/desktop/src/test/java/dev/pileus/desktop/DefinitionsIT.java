@@ -86,6 +86,9 @@ class DefinitionsIT {
             window.click("#source-m1");
             robot.push(KeyCode.ENTER);
             window.awaitSaid("New storage pool fast");
+            window.click("#plan-cancel");
+            window.click("#wizard-next");
+            window.awaitSaid("New storage pool fast");
             window.photograph("pool-plan-" + cluster.getClass().getSimpleName());
             window.click("#plan-run");
             window.awaitNotice("The storage pool is not created on " + late + ";");

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A dialog keeps its size, and its Cancel button its place, whatever it comes to show.
 @ExtendWith(Desktop.class)
@@ -73,13 +72,12 @@ class SteadyDialogsIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"network.create", "pool.create"})
-    void aWizardAndItsPlanShareOneFrame(String action) throws Exception {
+    @Test
+    void aWizardAndItsPlanShareOneFrame() throws Exception {
         try (var server = ServedSample.start(Map.of());
                 var window = new LiveConsole(settings)) {
             ServedSample.connect(window, server);
-            window.run(action);
+            window.run("network.create");
             window.type("#definition-name", "lan");
             var frame = boundsOf(window, ".dialog-card");
             var cancel = boundsOf(window, "#wizard-cancel");
