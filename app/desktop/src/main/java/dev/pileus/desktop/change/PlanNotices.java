@@ -116,10 +116,7 @@ final class PlanNotices {
                 .ifPresent(choices::add);
         choices.add(WindowNotice.Choice.details(whileShown(report.details())));
         var notice = new WindowNotice(tone(outcome), outcome.summary(), choices);
-        if (report.change()
-                .claim()
-                .filter(claim -> claim.kind() == WorkClaim.Kind.SHUTDOWN)
-                .isPresent()) {
+        if (report.change().claim().filter(WorkClaim::isShutdown).isPresent()) {
             causes.untilStartup(notice, outcome.isDone());
         }
         if (!outcome.isDone()) {

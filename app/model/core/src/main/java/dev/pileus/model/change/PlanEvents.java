@@ -3,6 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultFinding.Kind;
 import dev.pileus.model.change.readback.ResultReport;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -16,6 +17,9 @@ final class PlanEvents {
     /// Returns the event of an outcome; empty for a success that was not read back, of which the
     /// server's own events tell.
     static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
+        if (outcome.isDone() && plan.claim().filter(WorkClaim::isShutdown).isPresent()) {
+            return Optional.of(WorkEvent.of("shut-down", Tone.OK, Phrase.of("shutdown.event")));
+        }
         if (outcome.isDone() && plan.changesHosts()) {
             boolean clean = outcome.remarks().stream().allMatch(remark -> remark.tone() == Tone.OK);
             return Optional.of(

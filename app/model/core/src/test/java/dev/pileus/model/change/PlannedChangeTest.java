@@ -3,9 +3,14 @@ package dev.pileus.model.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +43,36 @@ class PlannedChangeTest {
         assertThat(plan.isDestructive()).isTrue();
         assertThat(Effect.destroyedBy(plan.effects(ClusterImage.nothing()))).containsExactly(pool);
         assertThat(PlanRunner.withoutServer().refusals(plan, Consent.NONE)).isNotEmpty();
+    }
+
+    @Test
+    void theHistoryDoesNotCallAShutdownARepair() {
+        var done =
+                new Outcome(
+                        true,
+                        List.of(Remark.neutral("shutdown.down.done")),
+                        Map.of(),
+                        Optional.empty());
+
+        var event =
+                PlanEvents.of(new Shutdown("shutdown.down.", List.of(), List.of()), done)
+                        .orElseThrow();
+
+        assertThat(event)
+                .isEqualTo(WorkEvent.of("shut-down", Tone.OK, Phrase.of("shutdown.event")));
+    }
+
+    private record Shutdown(String key, List<Object> arguments, List<Step> steps)
+            implements StepPlan {
+        @Override
+        public boolean changesHosts() {
+            return true;
+        }
+
+        @Override
+        public Optional<WorkClaim> claim() {
+            return Optional.of(WorkClaim.ofAll(WorkClaim.Kind.SHUTDOWN));
+        }
     }
 
     private static PlannedChange plan(Effect... effects) {

@@ -132,4 +132,8 @@ public record WorkClaim(
                         || other.instances.equals(ALL)
                         || !Collections.disjoint(instances, other.instances));
     }
+
+    public boolean isShutdown() {
+        return kind == Kind.SHUTDOWN;
+    }
 }
