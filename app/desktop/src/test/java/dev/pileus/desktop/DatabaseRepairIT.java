@@ -271,6 +271,7 @@ class DatabaseRepairIT {
         window.click("#plan-run");
 
         window.awaitNotice("The database works again");
+        assertThat(directory.resolve("repaired")).hasContent("once");
         window.photograph("repaired-" + product);
         window.openDetails();
         window.awaitSaid("Replace or remove m2, m3");
@@ -361,7 +362,7 @@ class DatabaseRepairIT {
                 #!/bin/sh
                 case "$*" in *recover*)
                   [ -e %1$s/refused ] || { touch %1$s/refused; echo "disk is full" >&2; exit 1; }
-                  touch %1$s/repaired;;
+                  echo once >> %1$s/repaired;;
                 esac
                 exec %2$s "$@"
                 """

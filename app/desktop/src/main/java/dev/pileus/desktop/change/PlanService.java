@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,8 +138,17 @@ public final class PlanService {
 
     /// Opens the plan dialog for a database repair. A repair has no change request, since it is
     /// based on what the wizard has read from the members' disks.
-    public void propose(Subject subject, Supplier<? extends PlannedChange> repair) {
-        propose(new PlanJob(subject, List.of(new PlanOption(Phrase.verbatim(""), repair)), false));
+    public void propose(Subject subject, PlannedChange repair) {
+        propose(resumable(subject, repair));
+    }
+
+    /// Returns the job of a repair, whose retry skips the completed steps.
+    private PlanJob resumable(Subject subject, PlannedChange repair) {
+        var option =
+                new PlanOption(Phrase.verbatim(""), () -> repair)
+                        .retriedBy((_, done) ->
+                                start(resumable(subject, repair), repair, confirmed(repair), done));
+        return new PlanJob(subject, List.of(option), false);
     }
 
     private void propose(PlanJob job) {

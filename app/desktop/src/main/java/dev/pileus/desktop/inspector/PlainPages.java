@@ -115,8 +115,8 @@ final class PlainPages {
                 Phrase.verbatim(warning.type()),
                 States.tone(warning),
                 PlainPage.joined(
-                        Phrase.verbatim(warning.severity()),
-                        Phrase.verbatim(warning.status()),
+                        States.ofWarning(warning.severity()),
+                        States.ofWarning(warning.status()),
                         Phrase.firstOf(group.locations(), 12, ", ")),
                 List.of(
                         Fact.of("views.column.message", warning.lastMessage()),

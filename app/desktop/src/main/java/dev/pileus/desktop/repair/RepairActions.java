@@ -45,6 +45,6 @@ public final class RepairActions {
     /// Shows the plan of a repair, which needs no readable cluster.
     public static void propose(StepPlan plan, ClusterContext context) {
         context.shell().activityOpen().set(true);
-        context.plans().propose(new Entity.Cluster(""), () -> plan);
+        context.plans().propose(new Entity.Cluster(""), plan);
     }
 }

@@ -43,8 +43,8 @@ final class WarningTable implements TableDefinition<WarningGroup> {
     public List<Column<WarningGroup>> columns() {
         return List.of(
                 shared("type", Warning::type).dotted(row -> States.tone(row.first())),
-                shared("status", Warning::status),
-                shared("severity", Warning::severity),
+                named("status", Warning::status),
+                named("severity", Warning::severity),
                 Column.number("times", WarningGroup::count).spare(),
                 Column.moment("seen", WarningGroup::lastSeenAt).spare(),
                 Column.word("location", WarningTable::location, _ -> ""),
@@ -54,6 +54,11 @@ final class WarningTable implements TableDefinition<WarningGroup> {
 
     private static Column<WarningGroup> shared(String id, Function<Warning, String> value) {
         return Column.of(id, value.compose(WarningGroup::first));
+    }
+
+    private static Column<WarningGroup> named(String id, Function<Warning, String> value) {
+        var raw = value.compose(WarningGroup::first);
+        return Column.word(id, raw.andThen(States::ofWarning), raw);
     }
 
     private static Phrase location(WarningGroup row) {

@@ -180,6 +180,15 @@ public final class States {
         };
     }
 
+    /// Translates a warning's status or severity as the server has worded it, if it is a known one.
+    public static Phrase ofWarning(String word) {
+        return switch (word) {
+            case "new", "acknowledged", "resolved", "low", "moderate", "high" ->
+                    Phrase.of("status.warning." + word);
+            default -> Phrase.verbatim(word);
+        };
+    }
+
     /// Returns an operation's status text.
     public static Phrase name(Operation operation) {
         return switch (operation.statusCode()) {

@@ -59,6 +59,7 @@ public final class ConnectionEvidence implements EvidenceSource {
     private final InstantSource time;
     private final MemberPorts ports;
     private volatile Endpoint entry;
+    private volatile boolean stalled;
 
     /// Why a server that works has not listed its members.
     private volatile @Nullable Phrase refusal;
@@ -132,13 +133,22 @@ public final class ConnectionEvidence implements EvidenceSource {
 
     @Override
     public Roster roster(Roster known) {
-        var leaderless = new ConcurrentLinkedQueue<List<ClusterMember>>();
+        var leaderless = new ConcurrentLinkedQueue<Map.Entry<Endpoint, List<ClusterMember>>>();
         var calls =
                 entries(known).stream()
                         .<Callable<Map.Entry<Endpoint, List<ClusterMember>>>>map(endpoint ->
                                 () -> Map.entry(endpoint, listWithLeader(endpoint, leaderless)))
                         .toList();
-        var working = first(calls);
+        // A member that is cut off also lists all as offline, so any other list comes first. A copy
+        // is known only once most voters have failed to answer, which rules a stall out.
+        var working =
+                first(calls)
+                        .or(() ->
+                                leaderless.stream()
+                                        .filter(list -> Roster.isStalled(list.getValue()))
+                                        .filter(_ -> known.source() != Source.COPY)
+                                        .findFirst());
+        stalled = working.filter(list -> Roster.isStalled(list.getValue())).isPresent();
         if (working.isPresent()) {
             entry = working.get().getKey();
             var trusted = trusted();
@@ -153,7 +163,7 @@ public final class ConnectionEvidence implements EvidenceSource {
         }
         return leaderless.stream()
                 .findFirst()
-                .map(Roster::entries)
+                .map(list -> Roster.entries(list.getValue()))
                 .or(() -> fromDisks(known))
                 .map(members ->
                         Roster.of(Source.COPY, time.instant(), members).with(known.shutdown()))
@@ -203,13 +213,12 @@ public final class ConnectionEvidence implements EvidenceSource {
     /// Throws if the member knows no leader. Incus and LXD then fail the request, and our engine
     /// lists what it last knew.
     private List<ClusterMember> listWithLeader(
-            Endpoint endpoint, Collection<List<ClusterMember>> leaderless) {
+            Endpoint endpoint, Collection<Map.Entry<Endpoint, List<ClusterMember>>> leaderless) {
         var members = list(endpoint);
-        if (!Roster.isStalled(members)
-                && members.stream()
-                        .noneMatch(member ->
-                                member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
-            leaderless.add(members);
+        if (members.stream()
+                .noneMatch(member ->
+                        member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
+            leaderless.add(Map.entry(endpoint, members));
             throw new IllegalStateException(endpoint + " knows no leader");
         }
         return members;
@@ -291,7 +300,15 @@ public final class ConnectionEvidence implements EvidenceSource {
 
     @Override
     public PortReading relay(DatabaseMember member) {
-        return ports.relay(entry, member.name());
+        var relayed = ports.relay(entry, member.name());
+        if (!stalled || !ports.isSocket() || relayed.state() == PortReading.State.SERVES) {
+            return relayed;
+        }
+        // Nothing is forwarded now, and a socket gives no certificate, so a handshake has to do.
+        var port = port(member);
+        return port.state() == PortReading.State.ANSWERS
+                ? new PortReading(PortReading.State.SERVES, port.certificate(), "")
+                : relayed;
     }
 
     @Override
