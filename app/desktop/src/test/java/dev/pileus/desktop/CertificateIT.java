@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.settings.access.TokenCertificates;
@@ -141,6 +142,10 @@ class CertificateIT {
                 image -> TokenCertificates.holders(image).equals(List.of("bob")));
         window.awaitSaid("Its token is for an old certificate, and no longer works");
         window.photograph("certificate-outdated-map");
+        var actions = window.console().shell().actions();
+        var expected = new Entity.ExpectedMember("m9");
+        assertThat(FxThread.ask(() -> actions.isEnabled("expected.copy", expected))).isFalse();
+        assertThat(FxThread.ask(() -> actions.isEnabled("expected.revoke", expected))).isTrue();
         window.click("#nav-certificates");
         window.awaitSaid("token for an old certificate");
         window.photograph("certificate-outdated-table");

@@ -17,6 +17,7 @@ import dev.pileus.model.members.Replacements;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
@@ -84,8 +85,7 @@ public final class JoinActions {
                                 "expected.copy",
                                 Phrase.of("join.copyToken"),
                                 MaterialDesignC.CONTENT_COPY,
-                                entity ->
-                                        expected(entity).flatMap(ExpectedMember::token).isPresent(),
+                                this::hasUsableToken,
                                 this::copyToken)
                         .needs(Right.NONE));
         context.offer(
@@ -93,8 +93,7 @@ public final class JoinActions {
                                 "expected.steps",
                                 Phrase.of("join.do.steps"),
                                 MaterialDesignF.FORMAT_LIST_CHECKS,
-                                entity ->
-                                        expected(entity).flatMap(ExpectedMember::token).isPresent(),
+                                this::hasUsableToken,
                                 this::showSteps)
                         .needs(Right.NONE));
         context.offer(
@@ -106,6 +105,14 @@ public final class JoinActions {
                                 this::revoke)
                         .on("Delete")
                         .dangerous());
+    }
+
+    private boolean hasUsableToken(Subject entity) {
+        return expected(entity)
+                .flatMap(ExpectedMember::token)
+                .filter(token ->
+                        !TokenCertificates.isOutdated(token.fingerprint(), context.image()))
+                .isPresent();
     }
 
     /// Returns the failure domain with the fewest members.
