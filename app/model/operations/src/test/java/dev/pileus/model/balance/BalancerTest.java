@@ -79,7 +79,7 @@ class BalancerTest {
                                 + " member from 84 % to 50 %. db-2 moves live. search restarts."
                                 + " Afterwards there is memory to evacuate any one member.");
         assertThat(new Messages(Language.JAPANESE, Clock.systemUTC()).text(proposal.headline()))
-                .isEqualTo("2 回の移動: db-1 と db-2 を別々の障害ドメインに置きます。最も高いメモリ使用率を 84 % から 50 % に下げます。");
+                .isEqualTo("2 回の移動：db-1 と db-2 を別々の障害ドメインに置きます。最も高いメモリ使用率を 84 % から 50 % に下げます。");
     }
 
     @Test

@@ -199,7 +199,7 @@ class WorkloadChecksTest {
         cluster.warn("Network unavailable", "new", "m2", "");
         assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error network@m2");
         assertThat(said(cluster.finding(CheckCode.HALF_CREATED).message()))
-                .startsWith("A network is unavailable. m2 reports: ");
+                .startsWith("A network is unavailable on m2. m2 reports: ");
     }
 
     @Test
