@@ -1,5 +1,6 @@
 package dev.pileus.desktop.cluster;
 
+import dev.pileus.model.text.Phrase;
 import dev.pileus.api.Certificate;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.trust.PemCertificates;
@@ -16,6 +17,24 @@ public final class ClusterCertificate {
     public static final String TYPE = "cluster";
 
     private ClusterCertificate() {}
+
+    /// Returns the name of a certificate's type; an unknown one as the server has worded it.
+    public static Phrase type(Certificate certificate) {
+        return switch (certificate.type()) {
+            case "client",
+                    "server",
+                    "cluster",
+                    "metrics",
+                    "token",
+                    "identity",
+                    "pending",
+                    "link",
+                    "oidc",
+                    "bearer" ->
+                    Phrase.of("views.certificates.type." + certificate.type());
+            default -> Phrase.verbatim(certificate.type());
+        };
+    }
 
     /// Returns when the cluster certificate expires; empty if the server does not report it.
     public static Optional<Instant> expiry(ClusterImage image) {

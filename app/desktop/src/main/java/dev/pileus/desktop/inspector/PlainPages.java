@@ -135,7 +135,7 @@ final class PlainPages {
         return new PlainPage(
                 Phrase.verbatim(certificate.name()),
                 Tone.NEUTRAL,
-                Phrase.verbatim(certificate.type()),
+                ClusterCertificate.type(certificate),
                 List.of(
                         Fact.of("views.column.fingerprint", certificate.fingerprint()),
                         new Fact(

@@ -169,21 +169,9 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
     }
 
     private static Phrase type(Certificate certificate) {
-        return switch (certificate.type()) {
-            case "client",
-                    "server",
-                    "cluster",
-                    "metrics",
-                    "token",
-                    "identity",
-                    "pending",
-                    "link",
-                    "oidc",
-                    "bearer" ->
-                    Phrase.of("views.certificates.type." + certificate.type());
-            case OUTDATED -> Phrase.of("access.outdated.type");
-            default -> Phrase.verbatim(certificate.type());
-        };
+        return certificate.type().equals(OUTDATED)
+                ? Phrase.of("access.outdated.type")
+                : ClusterCertificate.type(certificate);
     }
 
     private static String restricted(Certificate certificate) {
