@@ -205,10 +205,14 @@ public final class LargeCluster {
                 List.of("instances", "api_filtering"),
                 "environment",
                 Map.of(
-                        "server", "incus",
-                        "server_version", "6.0.4",
-                        "server_name", member,
-                        "server_clustered", true));
+                        "server",
+                        "incus",
+                        "server_version",
+                        "6.0.4",
+                        "server_name",
+                        member,
+                        "server_clustered",
+                        true));
     }
 
     private static Map<String, Object> member(int number, String url) {

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.model.text.Phrase;
 import dev.pileus.api.Certificate;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
