@@ -81,7 +81,8 @@ class CapacityRowsTest {
                 .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
         assertThat(HealthView.pill(fine).orElseThrow().tone()).isEqualTo(HealthView.tone(fine));
         assertThat(ENGLISH.text(HealthController.headline(fine)))
-                .isEqualTo("Overloaded: m1. The checks report no other problem.");
+                .isEqualTo(
+                        "High load right now: m1. That is no finding, and the checks report no problem.");
     }
 
     @Test
@@ -116,6 +117,18 @@ class CapacityRowsTest {
 
         assertThat(ENGLISH.text(lines(scene.image()).get(1).ifItFails().headline()))
                 .isEqualTo("1 instance stays down");
+    }
+
+    @Test
+    void promisesNoFitForAnEmptyOrADeadMember() {
+        var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").silent("m3");
+
+        assertThat(lines(scene.image()))
+                .extracting(line -> ENGLISH.text(line.ifEvacuated().headline()))
+                .containsExactly("nothing runs there", "nothing runs there", "does not answer");
+        assertThat(lines(scene.image()))
+                .extracting(line -> ENGLISH.text(line.ifItFails().headline()))
+                .containsExactly("quorum lost", "quorum lost", "does not answer");
     }
 
     @Test
