@@ -7,6 +7,7 @@ import dev.pileus.model.cluster.MemberImage.HeartbeatMessage;
 import dev.pileus.model.cluster.Reachability;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,19 @@ public final class HeartbeatStall {
         return member.condition() == MemberStatus.OFFLINE
                 && (probe == Reachability.Probe.UNRECORDED
                         || (probe == Reachability.Probe.HEARTBEAT && member.member().isLeader()));
+    }
+
+    /// Returns whether a list names a leader, but no member as Online and most voters as Offline,
+    /// which shows that the leader records no heartbeats.
+    public static boolean shownBy(Collection<ClusterMember> members) {
+        if (members.stream().anyMatch(member -> member.condition() == MemberStatus.ONLINE)) {
+            return false;
+        }
+        var voters =
+                members.stream().filter(member -> member.isVoter() || member.isLeader()).toList();
+        long offline =
+                voters.stream().filter(voter -> voter.condition() == MemberStatus.OFFLINE).count();
+        return members.stream().anyMatch(ClusterMember::isLeader) && 2 * offline >= voters.size();
     }
 
     /// Returns the members that have answered the last recorded round of heartbeats; empty unless

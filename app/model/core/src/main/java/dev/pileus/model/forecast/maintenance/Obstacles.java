@@ -8,6 +8,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
@@ -149,12 +150,20 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
         if (found.isEmpty()) {
             obstacles.add(new Obstacle.UnknownMember(member));
         } else if (found.get().isSilent()) {
-            obstacles.add(new Obstacle.MemberOffline(member));
+            obstacles.add(silence(found.get()));
         } else if (UpgradeWait.isWaiting(found.get().member())) {
             obstacles.add(new Obstacle.Upgrading(member));
         } else if (found.get().reachability().hasFailed()) {
             obstacles.add(new Obstacle.Unknown(Doubt.about(found.get()).stream().toList()));
         }
         return obstacles;
+    }
+
+    /// Blames the leader if the member is listed as Offline only for lack of recorded heartbeats.
+    private Obstacle silence(MemberImage silent) {
+        return Doubt.aboutHeartbeats(image)
+                .filter(_ -> HeartbeatStall.covers(silent))
+                .<Obstacle>map(stall -> new Obstacle.Unknown(List.of(stall)))
+                .orElse(new Obstacle.MemberOffline(member));
     }
 }

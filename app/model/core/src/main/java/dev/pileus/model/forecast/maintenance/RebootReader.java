@@ -5,6 +5,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.state.MemberOperations;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.work.WorkRecords;
@@ -51,12 +52,14 @@ final class RebootReader {
     static MemberVerdict read(ClusterImage image, String name) {
         var reader = new RebootReader(image, name, QuorumReader.forecast(image, name, false));
         var member = image.member(name).filter(one -> !one.isSilent());
-        var unlisted =
-                image.member(name).isEmpty() ? Doubt.aboutMemberList(image) : List.<Doubt>of();
+        var doubts =
+                image.member(name).map(HeartbeatStall::covers).orElse(true)
+                        ? Doubt.aboutMemberList(image)
+                        : List.<Doubt>of();
         var absent =
-                unlisted.isEmpty()
+                doubts.isEmpty()
                         ? Aspect.of(Answer.NO, new Ground.MemberOffline())
-                        : unknown(unlisted);
+                        : unknown(doubts);
         var unread = new ArrayList<>(ServiceDoubts.unread(image));
         // The profiles hold the records of other consoles' work.
         Doubt.about(image, Part.PROFILES).ifPresent(unread::add);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.Verdicts;
@@ -15,6 +17,7 @@ import dev.pileus.model.forecast.move.MoveMark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +153,27 @@ class MemberVerdictTest {
 
         assertThat(MemberVerdict.of(image, "m4").evacuation().orElseThrow().cautions())
                 .contains(new Caution.Stops(A));
+    }
+
+    @Test
+    void callsNoMemberSilentWhoseHeartbeatsAreNotRecorded() {
+        var unrecorded = Reachability.silent(Reachability.Probe.UNRECORDED, Optional.empty());
+        var image =
+                four().status("Offline", "m1", "m2", "m3", "m4")
+                        .reach(unrecorded, "m1", "m2", "m4")
+                        .image();
+
+        var healthy = MemberVerdict.of(image, "m2");
+        assertThat(healthy.answer()).isEqualTo(Answer.UNKNOWN);
+        assertThat(healthy.database().grounds())
+                .containsExactly(
+                        new Ground.Uncertain(
+                                List.of(new Doubt.StalledHeartbeats("m1", List.of("m3")))));
+        assertThat(EvacuationForecast.of(image, "m2", EvacuationMode.AUTOMATIC).obstacles())
+                .isNotEmpty()
+                .doesNotContain(new Obstacle.MemberOffline("m2"));
+        assertThat(MemberVerdict.of(image, "m3").database().grounds())
+                .containsExactly(new Ground.MemberOffline());
     }
 
     @ParameterizedTest(name = "{0}: {3}")

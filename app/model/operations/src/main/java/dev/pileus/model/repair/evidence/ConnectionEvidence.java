@@ -12,6 +12,7 @@ import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.Availability;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ClusterConnection;
@@ -145,10 +146,10 @@ public final class ConnectionEvidence implements EvidenceSource {
                 first(calls)
                         .or(() ->
                                 leaderless.stream()
-                                        .filter(list -> Roster.isStalled(list.getValue()))
+                                        .filter(list -> HeartbeatStall.shownBy(list.getValue()))
                                         .filter(_ -> known.source() != Source.COPY)
                                         .findFirst());
-        stalled = working.filter(list -> Roster.isStalled(list.getValue())).isPresent();
+        stalled = working.filter(list -> HeartbeatStall.shownBy(list.getValue())).isPresent();
         if (working.isPresent()) {
             entry = working.get().getKey();
             var trusted = trusted();

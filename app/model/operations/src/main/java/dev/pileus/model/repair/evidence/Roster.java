@@ -1,13 +1,12 @@
 package dev.pileus.model.repair.evidence;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Warning;
+import dev.pileus.model.cluster.state.HeartbeatStall;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,20 +109,7 @@ public record Roster(
 
     /// Returns whether the database works, but the status Offline proves nothing.
     public boolean isStalled() {
-        return isStalled(listed.values());
-    }
-
-    /// Returns whether a list names a leader, but no member as Online and most voters as Offline,
-    /// which shows that the leader records no heartbeats.
-    static boolean isStalled(Collection<ClusterMember> members) {
-        if (members.stream().anyMatch(member -> member.condition() == MemberStatus.ONLINE)) {
-            return false;
-        }
-        var voters =
-                members.stream().filter(member -> member.isVoter() || member.isLeader()).toList();
-        long offline =
-                voters.stream().filter(voter -> voter.condition() == MemberStatus.OFFLINE).count();
-        return members.stream().anyMatch(ClusterMember::isLeader) && 2 * offline >= voters.size();
+        return HeartbeatStall.shownBy(listed.values());
     }
 
     /// Says where the list comes from.
