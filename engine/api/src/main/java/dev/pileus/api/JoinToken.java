@@ -51,6 +51,11 @@ public record JoinToken(
         return TokenCodec.encode(this);
     }
 
+    /// Returns whether the token has expired, which one without an expiry never does.
+    public boolean isExpired(Instant now) {
+        return !expiresAt.equals(TrustToken.NEVER) && expiresAt.isBefore(now);
+    }
+
     @Override
     public String toString() {
         return "JoinToken[" + serverName + ", " + addresses + "]";

@@ -75,7 +75,7 @@ final class InvitationProgress {
         boolean isListed = JoinTokenCalls.among(image.operations()).stream().anyMatch(this::isOurs);
         if (hasReached(JoinStep.TRUSTED, image) || isListed) {
             missed = Optional.empty();
-            return isListed && invitation.token().expiresAt().isBefore(image.takenAt());
+            return isListed && invitation.token().isExpired(image.takenAt());
         }
         missed = missed.or(() -> Optional.of(image.takenAt()));
         return missed.get().plus(CERTAIN).isBefore(image.takenAt());

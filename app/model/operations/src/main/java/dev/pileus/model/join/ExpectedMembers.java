@@ -39,7 +39,7 @@ public record ExpectedMembers(ClusterImage image, List<ExpectedMember> own) {
             if (TokenCertificates.isOutdated(server.token().get().fingerprint(), image)) {
                 return Phrase.of("map.expected.outdated");
             }
-            boolean expired = server.token().get().expiresAt().isBefore(now);
+            boolean expired = server.token().get().isExpired(now);
             return Phrase.of(expired ? "map.expected.expired" : "map.expected.waiting");
         }
         return JoinTimes.stalledSince(image, server.name(), now)

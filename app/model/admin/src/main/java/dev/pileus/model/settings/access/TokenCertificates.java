@@ -29,7 +29,7 @@ public final class TokenCertificates {
                         .map(TrustToken::clientName);
         var servers =
                 JoinTokenCalls.among(image.operations()).stream()
-                        .filter(token -> !token.expiresAt().isBefore(image.takenAt()))
+                        .filter(token -> !token.isExpired(image.takenAt()))
                         .filter(token -> !isOutdated(token.fingerprint(), image))
                         .map(JoinToken::serverName);
         return Stream.concat(clients, servers)

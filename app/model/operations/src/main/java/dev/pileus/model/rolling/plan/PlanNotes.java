@@ -17,6 +17,7 @@ import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.model.rolling.state.RollingRequest.Pace;
 import dev.pileus.model.rolling.state.RunMarker;
 import dev.pileus.model.rolling.state.RunState.Phase;
+import dev.pileus.model.settings.access.TokenCertificates;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -128,6 +129,12 @@ public record PlanNotes(RollingRequest request, ClusterImage image, String socke
         }
         if (!turns.isEmpty() && !TurnOrder.withManagedCeph(image, request.members()).isEmpty()) {
             texts.add(Phrase.of("rollingrun.note.ceph"));
+        }
+        var holders = TokenCertificates.holders(image);
+        if ((request.job().reboots() || request.job().updates())
+                && !holders.isEmpty()
+                && !image.capabilities().access().storesTokens()) {
+            texts.add(Phrase.of("rollingrun.note.tokens", Names.of(holders), holders.size()));
         }
         var awaited = List.copyOf(readiness().keySet());
         if (!awaited.isEmpty()) {

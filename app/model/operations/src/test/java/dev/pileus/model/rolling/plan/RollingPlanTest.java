@@ -2,6 +2,8 @@ package dev.pileus.model.rolling.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Json;
+import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
@@ -13,6 +15,7 @@ import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.model.rolling.state.RollingRequest.Pace;
 import dev.pileus.testkit.Slow;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,18 @@ class RollingPlanTest {
 
         assertThat(plan(Job.REBOOT, List.of("m4")).checks()).anyMatch(Gate::isPassed);
         assertThat(plan(Job.REBOOT, List.of("m2")).checks()).noneMatch(Gate::isPassed);
+    }
+
+    @Test
+    void namesTheTokensThatARebootLoses() {
+        var metadata = Map.of("serverName", "m9", "secret", "s");
+        var token = Map.of("id", "t", "class", "token", "status_code", 103, "metadata", metadata);
+        scene.operation(Json.mapper().convertValue(token, Operation.class));
+
+        assertThat(FakeConsole.texts(plan(Job.REBOOT, ALL).notes()))
+                .contains("The unused token for m9 will be lost");
+        assertThat(FakeConsole.texts(plan(Job.COMMAND_IN_PLACE, ALL).notes()))
+                .doesNotContain("token");
     }
 
     @Test
