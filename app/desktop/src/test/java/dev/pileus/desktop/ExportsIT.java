@@ -81,7 +81,7 @@ class ExportsIT {
 
     private void exportsAnInstance(LiveConsole window, RealCluster cluster) throws IOException {
         var file = Files.writeString(folder.resolve("web.tar.gz"), "mine");
-        window.click("#table-import");
+        window.click("#table-secondary");
         window.type("#import-file", file.toString());
         window.awaitSaid("is not an export");
         assertThat(window.node("#wizard-next").isDisabled()).isTrue();
@@ -100,7 +100,7 @@ class ExportsIT {
         window.awaitNotice("Exported web to");
         window.dismissNotices();
 
-        window.click("#table-import");
+        window.click("#table-secondary");
         window.type("#import-file", file.toString());
         window.awaitSaid("The name “web” is already in use.");
         window.photograph("import-form");

@@ -42,6 +42,8 @@ public final class ClusterStatus {
     /// Id of the action that replaces the cluster certificate.
     public static final String REPLACE_CERTIFICATE = "cluster.certificate";
 
+    public static final String ISSUE_TRUST_TOKEN = "access.issue";
+
     /// The ID of the action that renews a member's own certificate.
     public static final String RENEW_CERTIFICATE = "member.certificate";
 

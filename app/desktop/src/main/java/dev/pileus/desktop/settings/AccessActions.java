@@ -2,6 +2,7 @@ package dev.pileus.desktop.settings;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.change.Proposal;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.Right;
@@ -23,8 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
 /// The actions that issue and copy trust tokens, and that restrict and revoke trusted clients.
 final class AccessActions {
-
-    static final String ISSUE = "access.issue";
+    static final String ISSUE = ClusterStatus.ISSUE_TRUST_TOKEN;
     static final String RESTRICT = "access.restrict";
     static final String REVOKE = "access.revoke";
 

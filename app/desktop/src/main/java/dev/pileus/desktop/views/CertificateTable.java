@@ -158,6 +158,11 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
     }
 
     @Override
+    public Optional<String> secondary() {
+        return Optional.of(ClusterStatus.ISSUE_TRUST_TOKEN);
+    }
+
+    @Override
     public CountBadge badge(ClusterImage image) {
         return CountBadge.of(rows(image).size());
     }

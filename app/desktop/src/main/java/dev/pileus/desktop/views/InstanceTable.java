@@ -257,7 +257,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     }
 
     @Override
-    public Optional<String> importing() {
+    public Optional<String> secondary() {
         return Optional.of("instance.import");
     }
 

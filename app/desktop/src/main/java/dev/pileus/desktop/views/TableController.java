@@ -62,7 +62,7 @@ final class TableController<T> {
     @FXML private Label caution;
     @FXML private TableView<EntityRow<T>> table;
     @FXML private Button add;
-    @FXML private Button importButton;
+    @FXML private Button secondary;
 
     private EntityTable<T> rows;
     private TableHints hints;
@@ -89,8 +89,10 @@ final class TableController<T> {
         title.setText(messages.text("views." + name + ".title"));
         filter.setPromptText(messages.text("views.filter", listing.filter()));
         add.setManaged(false);
-        importButton.setManaged(false);
+        secondary.setManaged(false);
         listing.adding().ifPresent(_ -> add.setText(messages.text("views." + name + ".add")));
+        listing.secondary()
+                .ifPresent(_ -> secondary.setText(messages.text("views." + name + ".secondary")));
         rows =
                 new EntityTable<>(
                         table, listing, shell, messages, ColumnMemory.read(settings, name));
@@ -165,8 +167,7 @@ final class TableController<T> {
         rows.mark(shell.selection().entity().get());
         describe(image);
         listing.adding().ifPresent(action -> shell.actions().offer(add, action, messages));
-        listing.importing()
-                .ifPresent(action -> shell.actions().offer(importButton, action, messages));
+        listing.secondary().ifPresent(action -> shell.actions().offer(secondary, action, messages));
     }
 
     /// Returns whether an entity is in the selected project, or is a network, image or profile that

@@ -93,8 +93,8 @@ interface TableDefinition<T> {
         return Optional.empty();
     }
 
-    /// Returns the ID of the action behind the import button; empty if there is none.
-    default Optional<String> importing() {
+    /// Returns the ID of the action behind the button beside it; empty if there is none.
+    default Optional<String> secondary() {
         return Optional.empty();
     }
 
