@@ -23,7 +23,7 @@
 
   <properties>
     <!-- the version of every module, program and package -->
-    <revision>0.7.0-SNAPSHOT</revision>
+    <revision>0.7.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <!-- tells builds apart; ./pileus replaces it by the commit. See ThisProgram -->
