@@ -82,7 +82,7 @@ class CapacityRowsTest {
         assertThat(HealthView.pill(fine).orElseThrow().tone()).isEqualTo(HealthView.tone(fine));
         assertThat(ENGLISH.text(HealthController.headline(fine)))
                 .isEqualTo(
-                        "High load right now: m1. That is no finding, and the checks report no problem.");
+                        "High load right now: m1. The checks report no problem; they do not judge a passing load.");
     }
 
     @Test

@@ -100,6 +100,7 @@ class HealthViewIT {
                             Optional.of("AuthenticAMD"),
                             Optional.empty(),
                             Map.of(),
+                            Map.of(),
                             Optional.of(MemberTraits.NONE)));
         }
         var report =

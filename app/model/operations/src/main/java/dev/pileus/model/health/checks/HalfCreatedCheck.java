@@ -12,6 +12,7 @@ import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.networks.BridgeFault;
 import dev.pileus.model.networks.acl.AttachedNic;
 import dev.pileus.model.text.Phrase;
@@ -134,6 +135,8 @@ final class HalfCreatedCheck implements HealthCheck {
         if (status.equals(StoragePool.CREATED) && own.isEmpty()) {
             if (entity instanceof Entity.Network network) {
                 judgeBridge(run, network);
+            } else {
+                judgeLostPool(run, entity, warnings);
             }
             return;
         }
@@ -170,6 +173,41 @@ final class HalfCreatedCheck implements HealthCheck {
                 own.isEmpty()
                         ? States.definition(status)
                         : Phrase.of("health.unavailable.brief", CheckRun.names(members)));
+        members.forEach(name -> finding.onMember(name, fault));
+        blocked.addTo(finding);
+    }
+
+    /// Reports a pool that members without a warning cannot reach.
+    private static void judgeLostPool(CheckRun run, Entity pool, List<Warning> warnings) {
+        var errors = new TreeMap<String, String>();
+        for (var member : HealthSurvey.subjects(run.image())) {
+            run.survey()
+                    .member(member)
+                    .map(facts -> facts.lostPools().get(pool.name()))
+                    .ifPresent(error -> errors.put(member, error));
+        }
+        warnings.forEach(warning -> errors.remove(warning.location()));
+        if (errors.isEmpty()) {
+            return;
+        }
+        var fault = Phrase.of("health.unavailable.pool", pool.name(), 1);
+        var members = errors.keySet().stream().filter(name -> !name.isEmpty()).toList();
+        var where =
+                CheckRun.names(
+                        members.isEmpty()
+                                ? List.of(run.image().server().environment().serverName())
+                                : members);
+        var blocked = BlockedInstances.on(run.image(), errors.keySet(), List.of(pool));
+        var finding =
+                run.found(
+                        Severity.ERROR,
+                        "pool:" + pool.name(),
+                        errors.size(),
+                        headline(run, fault, members),
+                        blocked.describe(
+                                Phrase.of("health.half.on", where, errors.firstEntry().getValue())),
+                        Remedy.show(Phrase.of("health.lostPool.advice"), pool));
+        finding.on(pool, Phrase.of("health.unavailable.brief", where));
         members.forEach(name -> finding.onMember(name, fault));
         blocked.addTo(finding);
     }

@@ -109,6 +109,7 @@ class MembersDifferCheckTest {
                                 old.cpuVendor(),
                                 old.clock(),
                                 old.pools(),
+                                old.lostPools(),
                                 Optional.of(traits)));
     }
 }
