@@ -72,25 +72,31 @@ public final class ClusterStatus {
     }
 
     private void show(ClusterImage image) {
-        boolean known = image.isRead();
-        shell.quorum().set(known ? ClusterVerdicts.quorum(image) : Optional.empty());
+        shell.quorum()
+                .set(
+                        image.isRead()
+                                ? ClusterVerdicts.quorum(image)
+                                : ClusterVerdicts.leaderless(image));
         shell.rolling().set(rolling(image));
         var open = shell.clusters().open();
-        open.set(open.get().map(entry -> known ? described(entry, image) : entry));
+        open.set(open.get().map(entry -> described(entry, image)));
         shell.projects().offer(image.definitions().projectNames());
         expiry.show(image);
     }
 
     private static ClusterEntry described(ClusterEntry entry, ClusterImage image) {
-        return new ClusterEntry(
-                entry.id(), entry.name(), entry.origin(), detail(image), tone(image));
+        var detail = image.isRead() ? detail(image) : entry.detail();
+        return new ClusterEntry(entry.id(), entry.name(), entry.origin(), detail, tone(image));
     }
 
     private static Phrase detail(ClusterImage image) {
         var product = FleetFacts.version(image.server());
-        return image.members().isEmpty()
-                ? Phrase.of("status.cluster.single", product)
-                : Phrase.of("status.cluster", product, image.members().size());
+        if (!image.members().isEmpty()) {
+            return Phrase.of("status.cluster", product, image.members().size());
+        }
+        return image.server().environment().serverClustered()
+                ? Phrase.verbatim(product)
+                : Phrase.of("status.cluster.single", product);
     }
 
     private static Tone tone(ClusterImage image) {
@@ -156,13 +162,7 @@ public final class ClusterStatus {
             return new WindowNotice(Tone.DANGER, text, diagnosis());
         }
         var name = shell.clusters().openName().orElse("");
-        var brief =
-                new Phrase.Told(
-                        messages -> new OpeningTexts(messages).briefly(name, lost.trouble()));
-        var why =
-                lost.trouble() instanceof Trouble.NoAnswer && image.members().size() > 1
-                        ? Phrase.of("status.link.silent", brief)
-                        : brief;
+        var why = whyUnread(name, lost.trouble(), image);
         var shutdown = OwnWork.of(image).shutdown();
         if (shutdown.isPresent()) {
             return new WindowNotice(Tone.NEUTRAL, shutdown.get().headline(), diagnosis());
@@ -182,8 +182,17 @@ public final class ClusterStatus {
                     .map(this::keepingNotice)
                     .ifPresent(choices::add);
         }
-        choices.add(WindowNotice.Choice.details(() -> showDetails(brief, lost.trouble())));
+        choices.add(WindowNotice.Choice.details(() -> showDetails(why, lost.trouble())));
         return new WindowNotice(Tone.DANGER, text, choices);
+    }
+
+    /// Says why a cluster cannot be read. A timeout names no connection, since that is often called
+    /// after a member, which may be the one that is off.
+    public static Phrase whyUnread(String connection, Trouble trouble, ClusterImage image) {
+        return trouble instanceof Trouble.NoAnswer && image.members().size() > 1
+                ? Phrase.of("status.link.silent")
+                : new Phrase.Told(
+                        messages -> new OpeningTexts(messages).briefly(connection, trouble));
     }
 
     /// Shows the full error behind a lost connection. Also restores the "connection lost" notice,

@@ -2,7 +2,9 @@ package dev.pileus.desktop.cluster;
 
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.status.DoubtTexts;
@@ -33,6 +35,20 @@ public final class ClusterVerdicts {
             case UNKNOWN -> Optional.of(withReason(quorum("unknown", Tone.NEUTRAL, quorum), image));
             case STANDALONE -> Optional.empty();
         };
+    }
+
+    /// Returns the pill of a cluster that has never been read, if it says that it has no leader.
+    static Optional<Pill> leaderless(ClusterImage image) {
+        var text = Phrase.of("status.quorum.leaderless");
+        return image.link() instanceof Link.Interrupted lost
+                        && lost.trouble() instanceof Trouble.NoLeader
+                ? Optional.of(
+                        new Pill(
+                                Tone.DANGER,
+                                text,
+                                text,
+                                Phrase.of("status.quorum.leaderless.unread")))
+                : Optional.empty();
     }
 
     private static Pill quorum(String verdict, Tone tone, Quorum quorum) {

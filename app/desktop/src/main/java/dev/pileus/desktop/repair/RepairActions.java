@@ -21,7 +21,7 @@ public final class RepairActions {
     /// Registers the repair action for the lifetime of the connection; it is available even if no
     /// member responds.
     public static void offer(ClusterContext context, Path directory, InstantSource time) {
-        Supplier<SavedHosts> hosts = () -> new SavedHosts(context.connection(), directory);
+        Supplier<SavedHosts> hosts = () -> SavedHosts.duringOutage(context.connection(), directory);
         Function<Consumer<StepPlan>, RepairWorkflow> wizard =
                 done ->
                         new RepairWorkflow(
@@ -32,7 +32,7 @@ public final class RepairActions {
                                         context.tasks(),
                                         () -> context.shell().actions().run(ClusterStatus.DIAGNOSE),
                                         done)
-                                .adopting(context.lifetime());
+                                .adopting();
         context.offer(
                 Action.of(
                         ClusterStatus.REPAIR,

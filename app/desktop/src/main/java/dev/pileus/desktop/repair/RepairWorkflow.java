@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.AnsweringMembers;
@@ -171,28 +172,25 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         return new RepairPages(this, messages, shown).open(page);
     }
 
-    /// Reads the cluster's host access in the background, and fills it in.
-    RepairWorkflow adopting(Lifetime lifetime) {
-        tasks.start(
-                "read host settings",
-                lifetime,
-                () -> hosts.get().known(),
-                known -> {
-                    known.ifPresent(settings -> access.adopt(settings, diagnosis.get().members()));
-                    proposeSurvivor(lifetime);
-                },
-                failure -> fail(WizardError.unexpected(failure)));
+    /// Fills in the cluster's host access, and a member that answers. The page waits for both,
+    /// since the connection's first address may be that of a lost member.
+    RepairWorkflow adopting() {
+        var candidates = access.candidates();
+        await(
+                Phrase.of("diagnosis.summary.asking"),
+                () ->
+                        new Proposed(
+                                hosts.get().known(), AnsweringMembers.probeOver(route, candidates)),
+                found -> {
+                    var members = diagnosis.get().members();
+                    found.settings().ifPresent(settings -> access.adopt(settings, members));
+                    access.prefer(found.probes().certificates().keySet(), members);
+                    stop();
+                });
         return this;
     }
 
-    private void proposeSurvivor(Lifetime lifetime) {
-        tasks.start(
-                "find a survivor",
-                lifetime,
-                () -> AnsweringMembers.probeOver(route, access.candidates()),
-                probes -> access.prefer(probes.certificates().keySet(), diagnosis.get().members()),
-                failure -> fail(WizardError.unexpected(failure)));
-    }
+    private record Proposed(Optional<HostSettings> settings, Probes probes) {}
 
     private void update(Diagnosis newer) {
         diagnosis.set(newer);

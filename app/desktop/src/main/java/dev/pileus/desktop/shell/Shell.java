@@ -273,7 +273,7 @@ public final class Shell {
                                         problem, texts, () -> dialog.set(Optional.empty())))));
     }
 
-    ObservableList<Phrase> waits() {
+    public ObservableList<Phrase> waits() {
         return waits;
     }
 

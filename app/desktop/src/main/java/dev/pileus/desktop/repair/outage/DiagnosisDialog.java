@@ -76,7 +76,9 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                                 member.isEmpty() ? "outage.title" : "outage.title.member", member),
                         "dialog-title");
         var asked = Widgets.uncut("", "quiet-text");
-        lifetime.follow(session.state(), now -> asked.setText(messages.text(progress(now))));
+        Runnable tell = () -> asked.setText(messages.text(progress(session.state().getValue())));
+        lifetime.follow(session.state(), _ -> tell.run());
+        lifetime.follow(shell.waits(), tell);
         var close =
                 Widgets.button(
                         "diagnosis-close", messages.text("wizard.close"), shell::closeDialog);
@@ -121,7 +123,11 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                 value);
     }
 
-    private static Phrase progress(State now) {
+    /// Repeats what the window waits for, since the dialog dims the top bar.
+    private Phrase progress(State now) {
+        if (!shell.waits().isEmpty()) {
+            return shell.waits().getLast();
+        }
         if (now.asking()) {
             return Phrase.of("diagnosis.summary.asking");
         }

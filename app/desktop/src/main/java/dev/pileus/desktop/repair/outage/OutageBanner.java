@@ -11,7 +11,6 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.work.ShutdownRecord;
-import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -124,6 +123,7 @@ record OutageBanner(
             return detail;
         }
         var name = shell.clusters().openName().orElse("");
-        return (new OpeningTexts(messages).briefly(name, lost.trouble()) + " " + detail).strip();
+        var why = ClusterStatus.whyUnread(name, lost.trouble(), cluster.image().get());
+        return (messages.text(why) + " " + detail).strip();
     }
 }

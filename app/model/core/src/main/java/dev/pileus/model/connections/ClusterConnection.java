@@ -129,6 +129,12 @@ public final class ClusterConnection implements AutoCloseable {
         return lookup.last();
     }
 
+    /// Does the same, but asks the server only if the last cluster has never had its certificate.
+    /// Without a quorum, that question takes half a minute to fail.
+    public ClusterIdentity presumedCluster() {
+        return lookup.presume();
+    }
+
     /// Does the same, but asks the server again if an image shows other traits than the last one.
     public ClusterIdentity cluster(ClusterImage image) {
         return lookup.follow(image);

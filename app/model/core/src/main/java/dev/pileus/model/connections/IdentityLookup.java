@@ -56,6 +56,12 @@ final class IdentityLookup {
         return askUnlessPaused(api -> register(api, server)).orElseGet(() -> unconfirmed(server));
     }
 
+    ClusterIdentity presume() {
+        var last = last();
+        var certificate = connection.server().environment().certificateFingerprint();
+        return last.traits().certificates().contains(certificate) ? last : get();
+    }
+
     ClusterIdentity follow(ClusterImage image) {
         var traits = ClusterTraits.of(image).through(connection.current());
         if (!(image.link() instanceof Link.Connected) || traits.equals(shown)) {

@@ -17,9 +17,18 @@ public final class SavedHosts {
 
     /// Opens the settings; may ask the server for the cluster's identity.
     public SavedHosts(ClusterConnection connection, Path directory) {
+        this(connection, directory, connection.cluster());
+    }
+
+    /// Opens the settings of a cluster that may not answer.
+    public static SavedHosts duringOutage(ClusterConnection connection, Path directory) {
+        return new SavedHosts(connection, directory, connection.presumedCluster());
+    }
+
+    private SavedHosts(ClusterConnection connection, Path directory, ClusterIdentity cluster) {
         this.connection = connection;
         this.directory = directory.toAbsolutePath().normalize();
-        cluster = connection.cluster();
+        this.cluster = cluster;
     }
 
     public ClusterConnection connection() {

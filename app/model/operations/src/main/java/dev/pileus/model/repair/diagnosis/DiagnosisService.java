@@ -23,7 +23,8 @@ public record DiagnosisService(Sources sources, Hosts hosts) {
     public static DiagnosisService of(Sources sources) {
         return of(
                 sources,
-                new SavedHosts(sources.connection(), sources.book().directory()).settings());
+                SavedHosts.duringOutage(sources.connection(), sources.book().directory())
+                        .settings());
     }
 
     public static DiagnosisService of(Sources sources, HostSettings settings) {
