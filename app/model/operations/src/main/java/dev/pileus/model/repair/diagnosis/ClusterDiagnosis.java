@@ -8,6 +8,7 @@ import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -137,12 +138,29 @@ public record ClusterDiagnosis(
                         evidence.voters().size());
     }
 
+    /// Names the first member to bring back, and those that a repair has left out, which must stay
+    /// off.
     private Phrase beginning() {
-        return faulty().stream()
+        var sentences = new ArrayList<Phrase>();
+        faulty().stream()
+                .filter(member -> !member.has(OutageCauses.LEFT_OUT))
                 .findFirst()
                 .map(first ->
                         Phrase.of(
                                 "diagnosis.begin.member", first.name(), first.remark().headline()))
-                .orElse(Phrase.verbatim(""));
+                .ifPresent(sentences::add);
+        var leftOut =
+                faulty().stream()
+                        .filter(member -> member.has(OutageCauses.LEFT_OUT))
+                        .map(MemberDiagnosis::reading)
+                        .toList();
+        if (!leftOut.isEmpty()) {
+            sentences.add(
+                    Phrase.of(
+                            "diagnosis.begin.leftOut",
+                            EvidenceTexts.names(leftOut.stream()),
+                            leftOut.size()));
+        }
+        return sentences.isEmpty() ? Phrase.verbatim("") : new Phrase.Joined(" ", sentences);
     }
 }

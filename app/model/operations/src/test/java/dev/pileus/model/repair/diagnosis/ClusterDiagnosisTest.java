@@ -204,6 +204,8 @@ class ClusterDiagnosisTest {
         scene.m3.stopped().config = Map.of(OwnWork.LEFT_OUT, "m1");
 
         assertThat(scene.causes()).containsExactly("m3 LEFT_OUT");
+        assertThat(ENGLISH.text(scene.diagnosis().summary().detail()))
+                .startsWith("Never start m3 again");
         assertThat(ways()).isEmpty();
     }
 
