@@ -28,6 +28,10 @@ final class MemberEvidence {
     /// timeout, that cannot be a fault of the console's own network.
     private boolean failureRelayed;
 
+    /// Whether a request has timed out since the last answer, while the member was listed as
+    /// Online.
+    private boolean timedOut;
+
     private Optional<Reachability> direct = Optional.empty();
 
     /// Records the member's entry in a member list.
@@ -57,12 +61,23 @@ final class MemberEvidence {
             answered = at;
             failingSince = null;
             failureRelayed = false;
+            timedOut = false;
             wasOffline = false;
         }
     }
 
-    /// Records that a forwarded request has not reached the member.
-    void failed(Instant at) {
+    /// Records that a forwarded request has not reached the member, although the cluster answers.
+    void timedOut(Instant at) {
+        failed(at);
+        timedOut |= status == MemberStatus.ONLINE;
+    }
+
+    /// Returns whether the member had gone silent before the cluster listed it as Offline.
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    private void failed(Instant at) {
         if (failingSince == null) {
             failingSince = at;
         }

@@ -139,7 +139,7 @@ public final class MemberObservations {
 
     /// Records that a request has not reached a member.
     synchronized void failed(String name, Instant at) {
-        unserved(name, evidence -> evidence.failed(at));
+        unserved(name, evidence -> evidence.timedOut(at));
     }
 
     /// Records that the forwarding server has answered that it cannot reach a member.
@@ -207,7 +207,8 @@ public final class MemberObservations {
                                     : page.evidence.current(now, threshold);
                     boolean stalled =
                             reachability.probe() == Reachability.Probe.HEARTBEAT
-                                    && unrecorded.contains(member.serverName());
+                                    && unrecorded.contains(member.serverName())
+                                    && !page.evidence.hasTimedOut();
                     return page.image(member, stalled ? reachability.unrecorded() : reachability);
                 })
                 .toList();

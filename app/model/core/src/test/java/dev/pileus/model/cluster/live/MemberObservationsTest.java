@@ -116,6 +116,35 @@ class MemberObservationsTest {
     }
 
     @Test
+    void stalledHeartbeatsDoNotExcuseAMemberThatHadTimedOut() {
+        var book = new MemberObservations();
+        book.seen(List.of(member("Online"), LEADER), Instant.EPOCH);
+        book.failed("m1", Instant.EPOCH);
+        book.seen(
+                List.of(unheard("m1", "database"), unheard("m2", "database-leader")),
+                Instant.EPOCH);
+
+        assertThat(book.images(Instant.EPOCH, THRESHOLD))
+                .extracting(image -> image.reachability().probe())
+                .containsExactly(Reachability.Probe.HEARTBEAT, Reachability.Probe.UNRECORDED);
+    }
+
+    private static ClusterMember unheard(String name, String role) {
+        var message = "No heartbeat for 1m (2026-12-28 02:31:30 +0000)";
+        var fields =
+                Map.of(
+                        "server_name",
+                        name,
+                        "status",
+                        "Offline",
+                        "message",
+                        message,
+                        "roles",
+                        List.of(role));
+        return Json.mapper().convertValue(fields, ClusterMember.class);
+    }
+
+    @Test
     void believesAnotherLeaderOnlyWhenItIsNamedTwice() {
         var book = new MemberObservations();
         book.seen(List.of(member("Online")), Instant.EPOCH);
