@@ -9,6 +9,7 @@ import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,10 @@ public final class OwnWork {
 
     /// The status that the views show for such a member.
     public static final Phrase LEFT_OUT_STATUS = Phrase.of("ownwork.leftOut.state");
+
+    /// How long a probe that was sent to a rebooting host can take to fail, and the next to
+    /// succeed.
+    private static final Duration PROBE_LAG = Duration.ofSeconds(30);
 
     private final ClusterImage image;
     private final Optional<RunProgress> run;
@@ -82,7 +87,17 @@ public final class OwnWork {
 
     /// Returns whether an outage of the member is part of a run, and still within its time limit.
     public boolean expectsOutage(String member) {
-        return isAdvancing() && turnOf(member).filter(one -> one.stage().stopsHost()).isPresent();
+        return isAdvancing()
+                && turnOf(member)
+                        .filter(turn -> turn.stage().stopsHost() || hasJustReturned(turn))
+                        .isPresent();
+    }
+
+    /// Returns whether the run has only just seen the member return, which the image may not show
+    /// yet.
+    private boolean hasJustReturned(RunProgress turn) {
+        return turn.stage() == RunProgress.Stage.RESTORE
+                && image.takenAt().isBefore(turn.since().plus(PROBE_LAG));
     }
 
     /// Returns whether a repair has left the member out. It must never be started again, and can

@@ -2,6 +2,7 @@ package dev.pileus.model.health.checks;
 
 import dev.pileus.api.MemberRole;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
@@ -67,15 +68,20 @@ final class VotersTogetherCheck implements HealthCheck {
                 Phrase.of(
                         "health.together.evidence",
                         CheckRun.names(held.stream().map(MemberImage::name).toList())),
-                spare.map(one ->
-                                Remedy.restartDaemon(
-                                        Phrase.of(
-                                                "health.together.handOver",
-                                                one.name(),
-                                                domain(one),
-                                                giver),
-                                        giver))
-                        .orElse(Remedy.open(Phrase.of("health.together.spread"), Remedy.Page.MAP)));
+                OwnWork.of(run.image()).run().isPresent()
+                        ? OwnWorkFindings.waitForRun()
+                        : spare.map(one ->
+                                        Remedy.restartDaemon(
+                                                Phrase.of(
+                                                        "health.together.handOver",
+                                                        one.name(),
+                                                        domain(one),
+                                                        giver),
+                                                giver))
+                                .orElse(
+                                        Remedy.open(
+                                                Phrase.of("health.together.spread"),
+                                                Remedy.Page.MAP)));
     }
 
     private static String domain(MemberImage member) {

@@ -40,6 +40,7 @@ class OwnWorkFindingsTest {
         "REBOOT, m2, false, 60, WARNING",
         "REBOOT, m2, false, 601, ERROR",
         "REBOOT, m2, true, 60, ERROR",
+        "RESTORE, m2, false, 5, WARNING",
         "RESTORE, m2, false, 60, ERROR",
         "REBOOT, m3, false, 60, ERROR"
     })
