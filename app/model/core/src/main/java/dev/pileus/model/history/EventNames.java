@@ -24,11 +24,17 @@ public final class EventNames {
     /// The action under which the cancelled operation of a token is recorded.
     static final String TOKEN_ENDED = "token-ended";
 
+    /// The action under which a backup without a name is recorded: the server streams it, and keeps
+    /// nothing.
+    private static final String EXPORTED = "instance-exported";
+
     /// The lifecycle actions that have a message of their own, instead of one composed of a noun
     /// and a verb.
     static final Set<String> WHOLE =
             Set.of(
+                    "cluster-disabled",
                     "cluster-member-restored",
+                    EXPORTED,
                     "instance-exec",
                     "instance-console",
                     "instance-ready",
@@ -101,6 +107,9 @@ public final class EventNames {
     static Optional<String> listed(String action, HistorySubject subject) {
         if (WorkRecords.isProfile(subject.name())) {
             return Optional.empty();
+        }
+        if (action.equals("instance-backup-created") && subject.name().matches(".*/backups/?")) {
+            return Optional.of(EXPORTED);
         }
         if (!subject.name().equals(RunProgress.PROFILE)) {
             return Optional.of(action);

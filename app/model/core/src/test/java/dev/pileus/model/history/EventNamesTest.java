@@ -22,6 +22,7 @@ class EventNamesTest {
     @CsvSource({
         "instance-shutdown,Instance shut down,インスタンスのシャットダウン",
         "storage-volume-snapshot-created,Volume snapshot created,ボリュームのスナップショットの作成",
+        "cluster-disabled,Server left the cluster,サーバーがクラスターから離脱",
         "instance-exec,Command run,コマンドの実行",
         "network-zone-created,Network zone created,Network zone created",
         "odd,Odd,Odd",
@@ -42,6 +43,14 @@ class EventNamesTest {
         EventNames.VERBS.forEach(verb -> actions.add("instance-" + verb));
 
         assertThat(actions).noneMatch(action -> text(action, language).contains("activity."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web/backups/,instance-exported", "web/backups/b0,instance-backup-created"})
+    void callsOnlyAStoredArchiveABackup(String path, String action) {
+        var subject = HistorySubject.of("/1.0/instances/" + path, "default");
+
+        assertThat(EventNames.listed("instance-backup-created", subject)).contains(action);
     }
 
     @Test
