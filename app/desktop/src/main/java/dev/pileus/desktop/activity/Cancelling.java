@@ -1,6 +1,7 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.api.Operation;
+import dev.pileus.client.CertificateCalls;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -61,7 +62,8 @@ public final class Cancelling {
         lifetime.atEnd(() -> activity.cancelWith(_ -> {}));
     }
 
-    /// Registers the cancel action for the operations table, which also lists token operations.
+    /// Registers the cancel action for the operations table, which also lists join tokens. A trust
+    /// token has an action of its own.
     public void offer(Supplier<List<Operation>> operations) {
         shell.actions()
                 .add(
@@ -87,6 +89,7 @@ public final class Cancelling {
         return operations.stream()
                 .filter(one -> entity.equals(new Entity.Operation(one.id())))
                 .filter(one -> one.mayCancel() && !one.isFinished())
+                .filter(one -> CertificateCalls.openToken(one).isEmpty())
                 .findFirst();
     }
 

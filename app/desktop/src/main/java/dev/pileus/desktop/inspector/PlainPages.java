@@ -18,6 +18,7 @@ import dev.pileus.model.definitions.warnings.WarningGroup;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.join.ExpectedMembers;
 import dev.pileus.model.members.tokens.ExpectedMember;
+import dev.pileus.model.settings.access.OpenToken;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;
@@ -43,10 +44,13 @@ final class PlainPages {
                             .findFirst()
                             .map(PlainPages::of);
             case Entity.Operation(var id) ->
-                    image.operations().stream()
-                            .filter(operation -> operation.id().equals(id))
-                            .findFirst()
-                            .map(PlainPages::of);
+                    OpenToken.find(image, id)
+                            .map(token -> of(token, image))
+                            .or(() ->
+                                    image.operations().stream()
+                                            .filter(operation -> operation.id().equals(id))
+                                            .findFirst()
+                                            .map(PlainPages::of));
             case Subject several when several.all().size() > 1 ->
                     Optional.of(
                             several(
@@ -164,6 +168,19 @@ final class PlainPages {
                         Fact.of(
                                 "join.through",
                                 token.map(one -> String.join("\n", one.addresses())).orElse(""))));
+    }
+
+    private static PlainPage of(OpenToken token, ClusterImage image) {
+        return new PlainPage(
+                Phrase.verbatim(token.name()),
+                Tone.NEUTRAL,
+                Phrase.of(
+                        token.isOutdated(image)
+                                ? "access.outdated.type"
+                                : "views.certificates.type.token"),
+                List.of(
+                        new Fact("access.column.rights", token.scope().title()),
+                        new Fact("views.column.expiry", token.expiry(image.takenAt()))));
     }
 
     private static PlainPage of(Operation operation) {

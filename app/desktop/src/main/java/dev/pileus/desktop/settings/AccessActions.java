@@ -51,6 +51,15 @@ final class AccessActions {
                         .on("Delete"));
         context.offer(
                 Action.of(
+                                "access.revokeToken",
+                                Phrase.of(REVOKE),
+                                MaterialDesignK.KEY_REMOVE,
+                                entity -> unused(entity).isPresent(),
+                                entity -> unused(entity).ifPresent(this::revoke))
+                        .dangerous()
+                        .on("Delete"));
+        context.offer(
+                Action.of(
                         "access.copy",
                         Phrase.of("access.copy"),
                         MaterialDesignC.CONTENT_COPY,
@@ -75,11 +84,19 @@ final class AccessActions {
                 : Optional.empty();
     }
 
-    private Optional<OpenToken> token(Subject entity) {
+    private Optional<OpenToken> unused(Subject entity) {
         return entity instanceof Entity.Operation(var id)
                 ? OpenToken.find(context.image(), id)
-                        .filter(open -> !open.isOutdated(context.image()))
                 : Optional.empty();
+    }
+
+    private Optional<OpenToken> token(Subject entity) {
+        return unused(entity).filter(open -> !open.isOutdated(context.image()));
+    }
+
+    void revoke(OpenToken token) {
+        context.plans()
+                .propose(new AccessRequest.RevokeTrustToken(token.operation(), token.name()));
     }
 
     private void issue() {

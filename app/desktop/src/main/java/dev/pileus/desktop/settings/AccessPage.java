@@ -9,7 +9,6 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.settings.access.AccessRequest;
 import dev.pileus.model.settings.access.OpenToken;
 import dev.pileus.model.settings.access.TrustedClient;
 import dev.pileus.model.text.Messages;
@@ -156,7 +155,6 @@ final class AccessPage {
         var copy = CopyBox.button(messages, Phrase.of("access.copy"), open.token().encode());
         copy.setId("access-copy-" + open.operation());
         Widgets.show(copy, !token.outdated());
-        var request = new AccessRequest.RevokeTrustToken(open.operation(), open.name());
         return row(
                 open.name(),
                 Widgets.uncut(open.name(), "settings-name"),
@@ -167,7 +165,7 @@ final class AccessPage {
                 Widgets.link(
                         "access-revoke-" + open.operation(),
                         messages.text(AccessActions.REVOKE),
-                        () -> context.plans().propose(request)));
+                        () -> new AccessActions(context).revoke(open)));
     }
 
     private Node row(String subject, Node name, Phrase facts, Button change, Button revoke) {
