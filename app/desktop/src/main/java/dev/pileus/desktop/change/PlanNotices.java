@@ -75,8 +75,10 @@ final class PlanNotices {
         shell.notices().add(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
     }
 
-    /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
+    /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts. Earlier
+    /// successes go too, since they would cover the progress of the new change.
     void started(Subject subject) {
+        shell.notices().removeIf(notice -> notice.tone() == Tone.OK);
         Optional.ofNullable(waiting.remove(subject)).ifPresent(shell.notices()::remove);
     }
 

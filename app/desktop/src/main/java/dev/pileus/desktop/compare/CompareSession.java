@@ -29,7 +29,7 @@ final class CompareSession {
     /// How long a result is shown again without asking the members.
     private static final Duration RECENT = Duration.ofMinutes(1);
 
-    /// The newest result, which stays while the next is read.
+    /// The newest result, which stays in an open tab while the next is read.
     final ObjectProperty<Optional<Result>> result = new SimpleObjectProperty<>(Optional.empty());
 
     /// What is being read, or why it has failed; empty otherwise.
@@ -74,6 +74,7 @@ final class CompareSession {
         visible = shown;
         if (shown && time.instant().isAfter(outdatedAt)) {
             outdatedAt = Instant.MIN;
+            result.set(Optional.empty()); // it may ask for a reboot that has been done since
             follow(context.image());
         }
     }

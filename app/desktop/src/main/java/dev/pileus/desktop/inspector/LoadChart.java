@@ -3,12 +3,14 @@ package dev.pileus.desktop.inspector;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.MemberImage.LoadSample;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.Pane;
@@ -57,13 +59,13 @@ final class LoadChart {
 
     /// Draws the samples, with a gap where the member was not measured.
     ///
-    /// @param processors 0 if unknown, which leaves the scale without numbers
+    /// @param current newer than the last sample; if empty, the scale has no numbers
     /// @param now the time at the right edge
-    void show(List<LoadSample> samples, int processors, Instant now) {
-        this.processors = processors;
+    void show(List<LoadSample> samples, Optional<MemberLoad> current, Instant now) {
+        this.processors = current.map(MemberLoad::processors).orElse(0);
         this.samples = samples;
         this.now = now;
-        double latest = samples.isEmpty() ? 0 : samples.getLast().load();
+        double latest = processors == 0 ? 0 : current.orElseThrow().load().orElse(0) / processors;
         var tone = latest > 1 ? Tone.DANGER : Tone.ACCENT;
         bar.setProgress(Math.clamp(latest, 0, 1));
         ToneStyle.paint(bar, tone);

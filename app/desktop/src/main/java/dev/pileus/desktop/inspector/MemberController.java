@@ -181,7 +181,7 @@ final class MemberController {
     private void showLoad(MemberImage member) {
         var history = member.loadHistory();
         var now = messages.moments().now();
-        curve.show(history, member.load().map(MemberLoad::processors).orElse(0), now);
+        curve.show(history, member.load(), now);
         if (!history.isEmpty()) {
             var since = history.getFirst().at();
             boolean whole = !since.isAfter(now.minus(NEARLY_AN_HOUR));

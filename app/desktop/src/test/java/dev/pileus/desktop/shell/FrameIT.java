@@ -16,6 +16,7 @@ import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.status.MobilityTexts;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
@@ -255,10 +257,12 @@ class FrameIT {
     void marksAnOverloadedMember() {
         var image = SampleCluster.image();
         var busy = List.of(new MemberImage.LoadSample(SampleCluster.NOW, 10));
+        var load = new MemberLoad(OptionalDouble.of(160), 16, 1, 4, Optional.empty(), Map.of());
         var members =
                 image.members().stream()
                         .map(one ->
-                                new MemberImage(one.member(), one.load(), busy, one.silentSince()))
+                                new MemberImage(
+                                        one.member(), Optional.of(load), busy, one.silentSince()))
                         .toList();
         Desktop.act(() -> console.shell().selection().select(new Entity.Member("node2")));
         assertThat(console.shows(".load-overload")).isFalse();
