@@ -10,6 +10,7 @@ import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The search source for actions: the global ones, and those offered for the current selection.
@@ -24,6 +25,10 @@ final class ActionSource implements SearchSource {
                     "member.add",
                     "cluster.balance",
                     "fleet.show");
+
+    /// Further words that find an action, in any language, by its ID.
+    private static final Map<String, String> SYNONYMS =
+            Map.of("services.hosts", " ssh host access");
 
     /// The most actions of the selection that an empty query suggests.
     private static final int OF_SELECTION = 5;
@@ -84,7 +89,8 @@ final class ActionSource implements SearchSource {
         var byTitle = rest.distance(title.replace("…", ""));
         return (byTitle.isPresent() && !rest.isEmpty()
                         ? byTitle
-                        : query.distance(title + " " + name))
+                        : query.distance(
+                                title + " " + name + SYNONYMS.getOrDefault(action.id(), "")))
                 .stream()
                         .mapToObj(distance ->
                                 new SearchHit(
