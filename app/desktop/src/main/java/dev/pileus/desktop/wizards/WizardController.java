@@ -48,6 +48,10 @@ final class WizardController<P> {
     private Lifetime pageLife;
     private @Nullable P shown;
     private @Nullable P focused;
+
+    /// The node that has lost the focus when the page was disabled.
+    private @Nullable Node beforeWait;
+
     private long turned;
 
     @FXML private VBox root;
@@ -136,6 +140,9 @@ final class WizardController<P> {
         }
         var waits = state.waiting().isPresent();
         steps.show(workflow.step(state.page()));
+        if (waits && !page.isDisable() && page.getScene() != null) {
+            beforeWait = page.getScene().getFocusOwner();
+        }
         page.setDisable(waits);
         Widgets.show(waiting, waits);
         waitingText.setText(state.waiting().map(messages::text).orElse(""));
@@ -177,7 +184,8 @@ final class WizardController<P> {
     }
 
     /// Focuses the first input of a new page, or else the Next button, since Enter presses the
-    /// focused button. Leaves the focus alone if it is already within the same page.
+    /// focused button. Leaves the focus alone if it is already within the same page, and returns it
+    /// there after a wait.
     private void focus(P opened) {
         var scene = next.getScene();
         if (scene == null || (opened.equals(focused) && isIn(page, scene.getFocusOwner()))) {
@@ -188,9 +196,12 @@ final class WizardController<P> {
         // has no scene.
         scene.getRoot().applyCss();
         scene.getRoot().layout(); // a list makes its rows only then
-        firstInput(page)
+        Optional.ofNullable(beforeWait)
+                .filter(node -> isIn(page, node))
+                .or(() -> firstInput(page))
                 .or(() -> Optional.of(next).filter(button -> !button.isDisabled()))
                 .ifPresent(Node::requestFocus);
+        beforeWait = null;
     }
 
     private static boolean isIn(Node place, @Nullable Node node) {

@@ -317,7 +317,9 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     }
 
     private void failed(Throwable failure) {
-        LOG.error("{} broke off", getClass().getSimpleName(), failure);
+        if (!(failure instanceof StepPlan.FailedException)) {
+            LOG.error("{} broke off", getClass().getSimpleName(), failure);
+        }
         fail(explain(page(), failure));
     }
 
