@@ -87,14 +87,19 @@ public final class MaintenanceTexts {
                                 forecast.starting().stream()
                                         .map(one -> startingRow(member, one, risks)))
                         .toList();
+        boolean moot =
+                forecast.obstacles().stream().anyMatch(Obstacle.NotEvacuated.class::isInstance);
         return new PlanSheet(
                 messages.text("plan.restore.title", member),
-                messages.text("plan.restore.subtitle", member, forecast.returning().size()),
+                moot
+                        ? ""
+                        : messages.text(
+                                "plan.restore.subtitle", member, forecast.returning().size()),
                 List.of(),
                 heads("plan.comesFrom"),
                 rows,
-                messages.text("plan.noneBack", member),
-                after(member, forecast.counts()),
+                moot ? "" : messages.text("plan.noneBack", member),
+                moot ? "" : after(member, forecast.counts()),
                 remarks(plan),
                 plan.commandLines(),
                 !forecast.moves().isEmpty(),

@@ -182,7 +182,7 @@ class JointPlanTest {
 
         scene.add(inRack("b", "m2"));
         assertThat(text(evacuation().obstacles()))
-                .startsWith("The server itself would place b, and may choose m1");
+                .startsWith("This plan cannot move b. The server would then choose, possibly m1");
         assertThat(plan(evacuating(EvacuationMode.STOP, "m1", "m2")).obstacles()).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.model.compare;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import dev.pileus.model.text.Phrase;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,18 @@ final class IdRanges {
                         .min()
                         .orElse(0);
         return least == 0 ? OptionalLong.empty() : OptionalLong.of(least);
+    }
+
+    /// Formats a value of [Trait.Kind#ID_RANGE]. Several ranges keep the form of the files.
+    static Phrase text(String value) {
+        var files = value.split(HostTraits.GROUP_IDS, -1);
+        if (files.length == 2) {
+            return Phrase.of("compare.idRange.both", text(files[0]), text(files[1]));
+        }
+        var ends = value.split(":", -1);
+        return ends.length == 2
+                ? Phrase.of("compare.idRange", ends[0], ends[1])
+                : Phrase.verbatim(value);
     }
 
     private static long sum(String ranges) {

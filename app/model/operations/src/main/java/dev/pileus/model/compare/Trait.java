@@ -99,12 +99,7 @@ public record Trait(Kind kind, String name) implements Comparable<Trait> {
         }
         return switch (kind) {
             case UPDATES -> Phrase.of("compare.packages", Integer.parseInt(value));
-            case ID_RANGE -> {
-                var ends = value.split(":", -1);
-                yield ends.length == 2
-                        ? Phrase.of("compare.idRange", ends[0], ends[1])
-                        : Phrase.verbatim(value);
-            }
+            case ID_RANGE -> IdRanges.text(value);
             case MEMORY -> new Phrase.Bytes(Long.parseLong(value));
             case CPU_FLAGS -> Phrase.firstOf(List.of(value.split(" ", -1)), NAMED_FLAGS, ", ");
             default -> Phrase.verbatim(value);

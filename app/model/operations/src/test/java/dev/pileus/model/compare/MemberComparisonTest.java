@@ -159,6 +159,12 @@ class MemberComparisonTest {
     }
 
     @Test
+    void namesUsersAndGroupsWhereTheirRangesDiffer() {
+        assertThat(said(IdRanges.text("100:65536" + HostTraits.GROUP_IDS + "100:99999")))
+                .isEqualTo("users: 65536 from 100; groups: 99999 from 100");
+    }
+
+    @Test
     void aHostWithoutAnIdRangeMayUseTheDefault() {
         printed(IDS.formatted(1_000_000_000), IDS.formatted(1_000_000_000), "");
         scene.add(Guest.running("db").with("security.idmap.isolated", "true"));

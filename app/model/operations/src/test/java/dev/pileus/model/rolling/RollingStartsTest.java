@@ -148,6 +148,8 @@ class RollingStartsTest {
                         "web may lose hard links and ACLs",
                         "db stays stopped",
                         "web restarts");
+        assertThat(briefing.lines().stream().flatMap(line -> line.grounds().stream()))
+                .noneMatch(ground -> english.text(ground.sentences()).contains("restart twice"));
     }
 
     @Test

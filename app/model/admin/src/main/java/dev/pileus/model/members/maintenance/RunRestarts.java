@@ -73,8 +73,8 @@ public final class RunRestarts {
                                 : effect);
             }
         }
-        effects.addAll(restarts(twice, "plan.restarts.twice", Phrase.of("plan.effect.why.twice")));
-        effects.addAll(restarts(once, "plan.restarts.once", Phrase.verbatim("")));
+        effects.addAll(restarts(twice, Phrase.of("plan.effect.why.twice")));
+        effects.addAll(restarts(once, Phrase.verbatim("")));
         return effects;
     }
 
@@ -82,20 +82,22 @@ public final class RunRestarts {
         return effect.because(Phrase.of("plan.effect.why.turn", effect.cause().reason()));
     }
 
-    private static List<Effect> restarts(Set<String> names, String key, Phrase reason) {
-        var grounds = remark(key, names).toList();
+    private static List<Effect> restarts(Set<String> names, Phrase reason) {
         return names.stream()
                 .map(Affected.Type.INSTANCE::named)
-                .map(subject -> Effect.restarts(subject).because(reason).withGrounds(grounds))
+                .map(subject -> Effect.restarts(subject).because(reason))
                 .toList();
     }
 
     public List<Remark> remarks() {
-        return Stream.of(
-                        remark("plan.restarts.rsync", byRsync),
-                        remark("plan.restarts.twice", twice),
-                        remark("plan.restarts.once", once))
-                .flatMap(remarks -> remarks)
+        return Stream.concat(remark("plan.restarts.rsync", byRsync), restartRemarks().stream())
+                .toList();
+    }
+
+    /// Returns the remarks that the lines of [#effects] repeat in full.
+    public List<Remark> restartRemarks() {
+        return Stream.concat(
+                        remark("plan.restarts.twice", twice), remark("plan.restarts.once", once))
                 .toList();
     }
 

@@ -38,6 +38,8 @@ public final class EffectTexts {
                     "DOWN.CLIENT",
                     "RESTARTS.MEMBER");
 
+    private static final Set<Tone> WARNING_TONES = Set.of(Tone.DANGER, Tone.CAUTION);
+
     private static final Phrase NONE = Phrase.verbatim("");
 
     private static final Comparator<Effect> WORST_FIRST =
@@ -140,7 +142,9 @@ public final class EffectTexts {
         if (!warnings.isEmpty() && warnings.getFirst().tone() == Tone.DANGER) {
             sentences.add(red, warnings.getFirst().headline());
         } else if (!warnings.isEmpty()) {
-            sentences.add(Phrase.of("effect.warnings", warnings.size()));
+            boolean more = notable.stream().map(Effect::tone).anyMatch(WARNING_TONES::contains);
+            sentences.add(
+                    Phrase.of(more ? "effect.warnings.more" : "effect.warnings", warnings.size()));
         }
         return sentences.isEmpty() ? NONE : new Phrase.Joined(" ", sentences);
     }

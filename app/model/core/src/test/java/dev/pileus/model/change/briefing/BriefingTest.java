@@ -36,7 +36,7 @@ class BriefingTest {
                         "c will be deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
         assertThat(ENGLISH.text(briefing.headline()))
                 .isEqualTo(
-                        "Data of 1 instance will be lost. 1 instance goes down. There is 1 warning.");
+                        "Data of 1 instance will be lost. 1 instance goes down. There is 1 more warning.");
         assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
     }
 

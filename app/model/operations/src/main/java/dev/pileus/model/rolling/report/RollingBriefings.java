@@ -57,6 +57,7 @@ public final class RollingBriefings {
         }
         // The run checks the quorum itself, for each turn.
         effects.removeIf(effect -> effect.subject().equals(Affected.DATABASE));
+        remarks.removeAll(restarts.restartRemarks());
         var briefing = Briefing.of(restarts.effects(effects), remarks, messages);
         if (foreseen.isEmpty() || foreseen.size() == plan.members().size()) {
             return briefing;

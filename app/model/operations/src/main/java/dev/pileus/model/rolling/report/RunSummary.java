@@ -172,7 +172,11 @@ public record RunSummary(RunState run) {
                         nextMember()
                                 .map(next ->
                                         Phrase.of(
-                                                "rolling.doing.prepare", next, reached + 1, total)))
+                                                "rolling.doing.prepare",
+                                                RunWords.names(List.of(next)),
+                                                reached + 1,
+                                                total,
+                                                1)))
                 .orElseGet(() -> Phrase.of("rolling.phase.turns"));
     }
 
