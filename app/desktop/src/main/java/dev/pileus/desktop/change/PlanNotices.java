@@ -75,10 +75,10 @@ final class PlanNotices {
         shell.notices().add(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
     }
 
-    /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts. Earlier
-    /// successes go too, since they would cover the progress of the new change.
+    /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts. Hides
+    /// the last success, which would cover the progress of the new change.
     void started(Subject subject) {
-        shell.notices().removeIf(notice -> notice.tone() == Tone.OK);
+        shell.hideSuccess();
         Optional.ofNullable(waiting.remove(subject)).ifPresent(shell.notices()::remove);
     }
 

@@ -68,6 +68,12 @@ final class NoticeBoard {
         update();
     }
 
+    /// Hides the success notice early. Its Undo stays available.
+    void hideSuccess() {
+        success = Optional.empty();
+        update();
+    }
+
     /// Removes a notice and all notices equal to it.
     void dismiss(WindowNotice notice) {
         all.removeIf(notice::equals);

@@ -203,6 +203,10 @@ public final class Shell {
         return noticeBoard;
     }
 
+    public void hideSuccess() {
+        noticeBoard.hideSuccess();
+    }
+
     /// Returns the notices, newest last, including successes that are no longer shown.
     public ObservableList<WindowNotice> notices() {
         return notices;

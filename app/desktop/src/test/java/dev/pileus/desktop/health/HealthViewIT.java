@@ -100,7 +100,6 @@ class HealthViewIT {
                             Optional.of("AuthenticAMD"),
                             Optional.empty(),
                             Map.of(),
-                            Map.of(),
                             Optional.of(MemberTraits.NONE)));
         }
         var report =

@@ -111,7 +111,6 @@ public final class HealthScene {
                         MemberFacts.ClockOffset.of(
                                 NOW, NOW.plusSeconds(secondsAhead), NOW.plusMillis(20))),
                 Map.of("default", usage),
-                Map.of(),
                 Optional.of(MemberTraits.NONE));
     }
 

@@ -50,12 +50,6 @@ final class PoolFullCheck implements HealthCheck {
                 if (availability.ofPool(member, pool.name()) == Availability.State.UNAVAILABLE) {
                     continue; // reports the disk that holds the pool's mount point
                 }
-                if (run.survey()
-                        .member(member)
-                        .filter(facts -> facts.lostPools().containsKey(pool.name()))
-                        .isPresent()) {
-                    continue;
-                }
                 usage(run, member, pool.name())
                         .ifPresentOrElse(
                                 usage -> judge(run, pool, member, usage),

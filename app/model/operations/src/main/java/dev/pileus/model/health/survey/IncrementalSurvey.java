@@ -2,7 +2,6 @@ package dev.pileus.model.health.survey;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.compare.MemberTraits;
 import dev.pileus.model.compare.NetworkTraits;
 import java.time.Duration;
@@ -23,8 +22,7 @@ public final class IncrementalSurvey {
     /// How long a successful answer is kept before the member is queried again.
     static final Duration AGE = Duration.ofMinutes(5);
 
-    /// How long after a failed query, a lost pool or an interface that was not up, the member is
-    /// queried again.
+    /// How long after a failed query, or an interface that was not up, the member is queried again.
     static final Duration RETRY = Duration.ofSeconds(30);
 
     private final Source source;
@@ -81,7 +79,6 @@ public final class IncrementalSurvey {
                 var facts = answers.getOrDefault(name, MemberFacts.NONE);
                 boolean told =
                         facts.version().isPresent()
-                                && facts.lostPools().isEmpty()
                                 && (image.isRestricted()
                                         || facts.traits()
                                                 .filter(MemberTraits::isUnsettled)
@@ -113,17 +110,7 @@ public final class IncrementalSurvey {
     private static List<Object> state(ClusterImage image, String name, List<Object> shared) {
         return image.member(name)
                 .map(one ->
-                        List.<Object>of(
-                                shared,
-                                one.condition(),
-                                one.reachability().hasFailed(),
-                                lacksPools(image, one)))
+                        List.<Object>of(shared, one.condition(), one.reachability().hasFailed()))
                 .orElse(shared);
-    }
-
-    /// Returns whether a member reports its load, but not the usage of every pool.
-    private static boolean lacksPools(ClusterImage image, MemberImage member) {
-        int pools = image.definitions().pools().size();
-        return member.load().filter(load -> load.pools().size() < pools).isPresent();
     }
 }

@@ -15,7 +15,6 @@ import java.util.Optional;
 /// @param drivers the version of each instance driver, such as `lxc` and `qemu`
 /// @param cpuVendor asked only in clusters that have virtual machines
 /// @param pools space and inodes, of the pools that could be read
-/// @param lostPools the server's error for each pool whose directory or disk it cannot reach
 /// @param traits those in which a difference between members can matter
 public record MemberFacts(
         Optional<String> version,
@@ -23,7 +22,6 @@ public record MemberFacts(
         Optional<String> cpuVendor,
         Optional<ClockOffset> clock,
         Map<String, PoolUsage> pools,
-        Map<String, String> lostPools,
         Optional<MemberTraits> traits) {
     /// The facts of a member that has refused or failed every request.
     public static final MemberFacts NONE =
@@ -33,12 +31,10 @@ public record MemberFacts(
                     Optional.empty(),
                     Optional.empty(),
                     Map.of(),
-                    Map.of(),
                     Optional.empty());
 
     public MemberFacts {
         pools = Map.copyOf(pools);
-        lostPools = Map.copyOf(lostPools);
     }
 
     /// The bounds of how far a member's clock is ahead of this computer's.

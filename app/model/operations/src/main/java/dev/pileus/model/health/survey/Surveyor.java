@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +38,6 @@ public final class Surveyor implements IncrementalSurvey.Source {
 
     /// The most networks times members whose interfaces are compared.
     private static final int NETWORK_BUDGET = 2000;
-
-    /// The errors of `statfs` for a mount point that has gone, or whose disk or share has. A server
-    /// warns of such a pool only when its daemon starts.
-    private static final Pattern LOST_POOL =
-            Pattern.compile("no such file or directory|input/output error|stale file handle");
 
     private final ServerApi cluster;
     private final Duration timeout;
@@ -101,8 +95,6 @@ public final class Surveyor implements IncrementalSurvey.Source {
         if (environment.isEmpty()) {
             return MemberFacts.NONE;
         }
-        var lostPools = new HashMap<String, String>();
-        var pools = pools(image, name, lostPools);
         return new MemberFacts(
                 environment
                         .map(Server.ServerEnvironment::serverVersion)
@@ -111,8 +103,7 @@ public final class Surveyor implements IncrementalSurvey.Source {
                 hasMachines ? vendor(image, name) : Optional.empty(),
                 dated.flatMap(ServerCalls.Dated::date)
                         .map(date -> MemberFacts.ClockOffset.of(asked, date, answered)),
-                pools,
-                lostPools,
+                pools(image, name),
                 dated.map(answer ->
                         DaemonTraits.of(answer.server(), image)
                                 .thatCanMatter()
@@ -145,10 +136,7 @@ public final class Surveyor implements IncrementalSurvey.Source {
 
     /// Returns the usage of each pool on a member. Requests separately each pool that the member's
     /// state does not cover, since one broken pool fails the whole state request.
-    ///
-    /// @param lost receives the errors that show a pool to be gone
-    private Map<String, PoolUsage> pools(
-            ClusterImage image, String member, Map<String, String> lost) {
+    private Map<String, PoolUsage> pools(ClusterImage image, String member) {
         var pools = new HashMap<String, PoolUsage>();
         if (!member.isEmpty() && image.tellsLoad()) {
             report(image, member)
@@ -158,14 +146,8 @@ public final class Surveyor implements IncrementalSurvey.Source {
         }
         for (var pool : image.definitions().pools()) {
             if (pool.status().equals(StoragePool.CREATED) && !pools.containsKey(pool.name())) {
-                try {
-                    pools.put(pool.name(), api().storagePools().usage(member, pool.name()));
-                } catch (ClientException failed) {
-                    LOG.debug("Cannot read the usage of {}: {}", pool.name(), failed.getMessage());
-                    if (LOST_POOL.matcher(failed.reason()).find() && !failed.isUnreachable()) {
-                        lost.put(pool.name(), failed.reason());
-                    }
-                }
+                attempt(() -> api().storagePools().usage(member, pool.name()))
+                        .ifPresent(usage -> pools.put(pool.name(), usage));
             }
         }
         return pools;

@@ -109,7 +109,6 @@ class MembersDifferCheckTest {
                                 old.cpuVendor(),
                                 old.clock(),
                                 old.pools(),
-                                old.lostPools(),
                                 Optional.of(traits)));
     }
 }
