@@ -28,9 +28,9 @@ final class MemberEvidence {
     /// timeout, that cannot be a fault of the console's own network.
     private boolean failureRelayed;
 
-    /// Whether a request has timed out since the last answer, while the member was listed as
+    /// The requests that have timed out since the last answer, while the member was listed as
     /// Online.
-    private boolean timedOut;
+    private int timeouts;
 
     private Optional<Reachability> direct = Optional.empty();
 
@@ -61,7 +61,7 @@ final class MemberEvidence {
             answered = at;
             failingSince = null;
             failureRelayed = false;
-            timedOut = false;
+            timeouts = 0;
             wasOffline = false;
         }
     }
@@ -69,12 +69,15 @@ final class MemberEvidence {
     /// Records that a forwarded request has not reached the member, although the cluster answers.
     void timedOut(Instant at) {
         failed(at);
-        timedOut |= status == MemberStatus.ONLINE;
+        if (status == MemberStatus.ONLINE) {
+            timeouts++;
+        }
     }
 
-    /// Returns whether the member had gone silent before the cluster listed it as Offline.
+    /// Returns whether the member had gone silent before the cluster listed it as Offline. An
+    /// election can explain one timeout.
     boolean hasTimedOut() {
-        return timedOut;
+        return timeouts > 1;
     }
 
     private void failed(Instant at) {

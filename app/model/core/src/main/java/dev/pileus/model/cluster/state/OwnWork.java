@@ -89,15 +89,19 @@ public final class OwnWork {
     public boolean expectsOutage(String member) {
         return isAdvancing()
                 && turnOf(member)
-                        .filter(turn -> turn.stage().stopsHost() || hasJustReturned(turn))
+                        .filter(turn -> turn.stage().stopsHost() || hasJustReturned(turn, member))
                         .isPresent();
     }
 
     /// Returns whether the run has only just seen the member return, which the image may not show
     /// yet.
-    private boolean hasJustReturned(RunProgress turn) {
+    private boolean hasJustReturned(RunProgress turn, String member) {
         return turn.stage() == RunProgress.Stage.RESTORE
-                && image.takenAt().isBefore(turn.since().plus(PROBE_LAG));
+                && image.takenAt().isBefore(turn.since().plus(PROBE_LAG))
+                && image.member(member)
+                        .flatMap(known -> known.reachability().since())
+                        .filter(turn.since()::isAfter)
+                        .isPresent();
     }
 
     /// Returns whether a repair has left the member out. It must never be started again, and can

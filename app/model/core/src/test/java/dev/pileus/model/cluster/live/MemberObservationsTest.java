@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,8 +119,8 @@ class MemberObservationsTest {
     @Test
     void stalledHeartbeatsDoNotExcuseAMemberThatHadTimedOut() {
         var book = new MemberObservations();
-        book.seen(List.of(member("Online"), LEADER), Instant.EPOCH);
-        book.failed("m1", Instant.EPOCH);
+        book.seen(List.of(member("m1", "Online"), member("m2", "Online")), Instant.EPOCH);
+        Stream.of("m1", "m1", "m2").forEach(name -> book.failed(name, Instant.EPOCH));
         book.seen(
                 List.of(unheard("m1", "database"), unheard("m2", "database-leader")),
                 Instant.EPOCH);
@@ -160,7 +161,11 @@ class MemberObservationsTest {
     }
 
     private static ClusterMember member(String status) {
+        return member("m1", status);
+    }
+
+    private static ClusterMember member(String name, String status) {
         return Json.mapper()
-                .convertValue(Map.of("server_name", "m1", "status", status), ClusterMember.class);
+                .convertValue(Map.of("server_name", name, "status", status), ClusterMember.class);
     }
 }

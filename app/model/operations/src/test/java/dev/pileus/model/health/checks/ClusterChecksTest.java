@@ -11,7 +11,6 @@ import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.OutageFacts;
-import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.status.MemberStanding;
@@ -194,9 +193,6 @@ class ClusterChecksTest {
                 .startsWith("m4 in c could vote. Restart the daemon of m2");
         assertThat(cluster.finding(code).remedy().step())
                 .isEqualTo(new Remedy.Step.RestartDaemon(new Entity.Member("m2")));
-        cluster.scene.profile(RunProgress.PROFILE);
-        assertThat(cluster.finding(code).remedy().step())
-                .isEqualTo(new Remedy.Step.Open(Remedy.Page.ROLLING));
         cluster.scene.namesLeader("m2", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
     }

@@ -55,6 +55,16 @@ class OwnWorkFindingsTest {
     }
 
     @Test
+    void offersNoRestartOfAVoterDuringARun() {
+        cluster.scene.member("m3", "failure_domain", "rack");
+
+        assertThat(findings(during(Stage.SETTLE, "m2", false, 0)))
+                .filteredOn(one -> one.code() == CheckCode.VOTERS_TOGETHER)
+                .map(one -> one.remedy().step())
+                .containsExactly(new Remedy.Step.Open(Remedy.Page.ROLLING));
+    }
+
+    @Test
     void excusesNothingForTheGatesOfTheRun() {
         cluster.scene.silent("m2");
 
