@@ -174,6 +174,7 @@ class HostWorkIT {
         window.awaitClickable("#outage-others");
         window.run("cluster.repair");
         window.awaitSaid("Voters that do not answer");
+        window.awaitClickable("#repair-member");
         window.choose("#repair-member", survivors.getFirst());
         // The kit's unit has no socket.
         window.tick("#repair-show-commands");

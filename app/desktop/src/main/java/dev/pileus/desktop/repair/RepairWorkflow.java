@@ -11,7 +11,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.hosts.HostRoute;
-import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.AnsweringMembers;
@@ -56,6 +55,8 @@ import javafx.util.Duration;
 final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     /// The delay between two probes of the members.
     private static final Duration POLL_INTERVAL = Duration.seconds(5);
+
+    private static final Phrase ASKING = Phrase.of("diagnosis.summary.asking");
 
     private final ObservableValue<ClusterImage> cluster;
     private final Tasks tasks;
@@ -175,22 +176,26 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     /// Fills in the cluster's host access, and a member that answers. The page waits for both,
     /// since the connection's first address may be that of a lost member.
     RepairWorkflow adopting() {
-        var candidates = access.candidates();
         await(
-                Phrase.of("diagnosis.summary.asking"),
-                () ->
-                        new Proposed(
-                                hosts.get().known(), AnsweringMembers.probeOver(route, candidates)),
-                found -> {
-                    var members = diagnosis.get().members();
-                    found.settings().ifPresent(settings -> access.adopt(settings, members));
-                    access.prefer(found.probes().certificates().keySet(), members);
-                    stop();
+                ASKING,
+                () -> hosts.get().known(),
+                known -> {
+                    known.ifPresent(settings -> access.adopt(settings, diagnosis.get().members()));
+                    proposeSurvivor();
                 });
         return this;
     }
 
-    private record Proposed(Optional<HostSettings> settings, Probes probes) {}
+    private void proposeSurvivor() {
+        var candidates = access.candidates();
+        await(
+                ASKING,
+                () -> AnsweringMembers.probeOver(route, candidates),
+                probes -> {
+                    access.prefer(probes.certificates().keySet(), diagnosis.get().members());
+                    stop();
+                });
+    }
 
     private void update(Diagnosis newer) {
         diagnosis.set(newer);

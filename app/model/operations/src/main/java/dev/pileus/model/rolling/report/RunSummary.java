@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// Describes the progress of a rolling maintenance for display.
 public record RunSummary(RunState run) {
     private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String PREPARING = "rolling.doing.prepare";
 
     /// Returns the stages for a steps bar. The first, the choice of the members, is always done.
     public List<Phrase> stages() {
@@ -158,26 +159,16 @@ public record RunSummary(RunState run) {
         if (run.phase() != Phase.TURNS) {
             return Phrase.of("rolling.phase." + RunWords.word(run.phase()));
         }
-        int total = run.members().size();
-        int reached = Math.min(total, run.completed() + run.turn().size());
         return run.step()
-                .map(step ->
-                        Phrase.of(
-                                isPreparing() ? "rolling.doing.prepare" : activityKey(step),
-                                RunWords.names(run.turn()),
-                                reached,
-                                total,
-                                run.turn().size()))
-                .or(() ->
-                        nextMember()
-                                .map(next ->
-                                        Phrase.of(
-                                                "rolling.doing.prepare",
-                                                RunWords.names(List.of(next)),
-                                                reached + 1,
-                                                total,
-                                                1)))
+                .map(step -> doing(isPreparing() ? PREPARING : activityKey(step), run.turn()))
+                .or(() -> nextMember().map(next -> doing(PREPARING, List.of(next))))
                 .orElseGet(() -> Phrase.of("rolling.phase.turns"));
+    }
+
+    private Phrase doing(String key, List<String> members) {
+        int total = run.members().size();
+        int reached = Math.min(total, run.completed() + members.size());
+        return Phrase.of(key, RunWords.names(members), reached, total, members.size());
     }
 
     private String activityKey(Step step) {
