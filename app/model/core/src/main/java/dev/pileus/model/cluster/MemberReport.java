@@ -5,6 +5,7 @@ import dev.pileus.api.MemberState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -14,8 +15,17 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param state empty if the server does not report it
 /// @param resources empty if they could not be read
-public record MemberReport(Optional<MemberState> state, Optional<PackedJson> resources) {
-    public static final MemberReport NONE = new MemberReport(Optional.empty(), Optional.empty());
+/// @param lostPools the server's error for each pool whose directory or disk it cannot reach
+public record MemberReport(
+        Optional<MemberState> state,
+        Optional<PackedJson> resources,
+        Map<String, String> lostPools) {
+    public static final MemberReport NONE =
+            new MemberReport(Optional.empty(), Optional.empty(), Map.of());
+
+    public MemberReport {
+        lostPools = Map.copyOf(lostPools);
+    }
 
     /// A compressed JSON document. The resources of a large host take 100 kB as text, and several
     /// times that as a tree.

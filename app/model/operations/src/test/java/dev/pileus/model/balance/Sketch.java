@@ -128,7 +128,7 @@ public final class Sketch {
                             .convertValue(
                                     Map.of("sysinfo", Map.of("shared_ram", shared * GIB)),
                                     MemberState.class);
-            load = load.with(new MemberReport(Optional.of(state), Optional.empty()));
+            load = load.with(new MemberReport(Optional.of(state), Optional.empty(), Map.of()));
         }
         return new MemberImage(
                 member.member(),

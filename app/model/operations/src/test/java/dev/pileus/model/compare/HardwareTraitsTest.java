@@ -73,7 +73,7 @@ class HardwareTraitsTest {
                         (64L << 30) - 4096L * flags.size(),
                         Optional.empty(),
                         Map.of(),
-                        new MemberReport(Optional.empty(), Optional.of(resources)));
+                        new MemberReport(Optional.empty(), Optional.of(resources), Map.of()));
         return new MemberImage(member.member(), Optional.of(load), List.of(), Optional.empty());
     }
 }

@@ -105,7 +105,11 @@ public final class ScriptedScene {
                                                 9000 - free,
                                                 free == 2 ? "{\"vendor\":\"Acme\"}" : ""));
         return new MemberLoad(OptionalDouble.of(0), processors, 0, 9000, Optional.empty(), Map.of())
-                .with(new MemberReport(Optional.of(state), Optional.of(PackedJson.of(resources))));
+                .with(
+                        new MemberReport(
+                                Optional.of(state),
+                                Optional.of(PackedJson.of(resources)),
+                                Map.of()));
     }
 
     private static <T> T read(String json, Class<T> type) {

@@ -242,12 +242,8 @@ public final class ClientSource implements ClusterSource {
     }
 
     @Override
-    public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
-        try {
-            return Optional.of(withoutFailover(timeout).storagePools().usage(member, pool).space());
-        } catch (ClientException | IllegalArgumentException unfinishedOrNameless) {
-            return Optional.empty();
-        }
+    public Usage poolUsage(String member, String pool, Duration timeout) {
+        return explained(() -> withoutFailover(timeout).storagePools().usage(member, pool).space());
     }
 
     @Override

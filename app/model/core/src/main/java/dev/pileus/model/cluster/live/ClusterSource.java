@@ -90,8 +90,8 @@ public interface ClusterSource {
         return Json.mapper().valueToTree(resources(member, timeout));
     }
 
-    /// Returns the space usage of a pool on a member, in bytes; empty if it cannot be read.
-    Optional<Usage> poolUsage(String member, String pool, Duration timeout);
+    /// Returns the space usage of a pool on a member, in bytes.
+    Usage poolUsage(String member, String pool, Duration timeout);
 
     /// Pings a member, and returns the process ID of its daemon; 0 if that is not known.
     default long processId(String member, Duration timeout) {

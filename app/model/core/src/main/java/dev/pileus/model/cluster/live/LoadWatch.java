@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Polls the load of every member, which also shows whether it answers. Each is read on its own
@@ -39,6 +40,12 @@ public final class LoadWatch {
     /// How long a member's resources are cached: reading them costs the server much more than
     /// reading the load.
     private static final Duration HARDWARE_AGE = Duration.ofSeconds(30);
+
+    /// The errors of `statfs` for a mount point that has gone, or whose disk or share has, and our
+    /// engine's. A server warns of such a pool only when its daemon starts.
+    private static final Pattern LOST_POOL =
+            Pattern.compile(
+                    "no such file or directory|input/output error|stale file handle|directory '.*' is missing");
 
     /// The maximum number of concurrent reads; more would delay the first drawing of the cluster
     /// map.
@@ -246,6 +253,7 @@ public final class LoadWatch {
     }
 
     private Reading load(String name) {
+        var lost = new HashMap<String, String>();
         Optional<MemberState> state;
         try {
             state = state(name);
@@ -256,27 +264,36 @@ public final class LoadWatch {
                 throw slow;
             }
             // The state includes the usage of each pool, and so waits for a slow or hung Ceph.
-            return ofHardware(
-                    resources(name, Optional.empty()),
-                    pools(name, pool -> !image.capabilities().storage().isShared(pool)));
+            var local = pools(name, pool -> !image.capabilities().storage().isShared(pool), lost);
+            return ofHardware(resources(name, Optional.empty()), local)
+                    .with(new MemberReport(Optional.empty(), Optional.empty(), lost));
         }
         var reading =
                 state.isEmpty()
-                        ? ofHardware(resources(name, Optional.empty()), pools(name, _ -> true))
+                        ? ofHardware(
+                                resources(name, Optional.empty()), pools(name, _ -> true, lost))
                         : combine(state.get(), resourcesIfAllowed(name, state.get()));
         var document = Optional.ofNullable(hardware.get(name)).map(ResourcesReading::document);
-        return new Reading(
-                reading.load.with(new MemberReport(state, document)), reading.memorySource);
+        return reading.with(new MemberReport(state, document, lost));
     }
 
     /// Reads the usage of each pool, for servers that do not report the member state, such as LXD
-    /// 5.0.
-    private Map<String, Usage> pools(String member, Predicate<StoragePool> wanted) {
+    /// 5.0. One lost pool fails that state on the others.
+    ///
+    /// @param lost receives the errors that show a pool to be gone
+    private Map<String, Usage> pools(
+            String member, Predicate<StoragePool> wanted, Map<String, String> lost) {
         var usages = new HashMap<String, Usage>();
         for (var pool : holder.image().definitions().pools()) {
             if (pool.status().equals("Created") && wanted.test(pool)) {
-                source.poolUsage(member, pool.name(), timeout)
-                        .ifPresent(usage -> usages.put(pool.name(), usage));
+                try {
+                    usages.put(pool.name(), source.poolUsage(member, pool.name(), timeout));
+                } catch (TroubleException unread) {
+                    if (unread.trouble() instanceof Trouble.Refused(_, var words)
+                            && LOST_POOL.matcher(words).find()) {
+                        lost.put(pool.name(), words);
+                    }
+                }
             }
         }
         return usages;
@@ -374,5 +391,9 @@ public final class LoadWatch {
         return new Reading(figures, memory.source());
     }
 
-    private record Reading(MemberLoad load, MemoryReading.Source memorySource) {}
+    private record Reading(MemberLoad load, MemoryReading.Source memorySource) {
+        Reading with(MemberReport report) {
+            return new Reading(load.with(report), memorySource);
+        }
+    }
 }

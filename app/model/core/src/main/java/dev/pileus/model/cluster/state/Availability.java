@@ -55,7 +55,9 @@ public record Availability(Map<Item, State> states) {
         }
 
         public State ofPool(String member, String pool) {
-            return state(new Item(member, Kind.POOL, "", pool), withPoolWarning);
+            return loss(image, member, pool).isPresent()
+                    ? State.UNAVAILABLE
+                    : state(new Item(member, Kind.POOL, "", pool), withPoolWarning);
         }
 
         /// Returns a pool's usage on a member; empty if it reports none. Where the pool is
@@ -86,6 +88,13 @@ public record Availability(Map<Item, State> states) {
             return find(image, item)
                     .orElse(warned.contains(item.member()) ? State.UNKNOWN : State.AVAILABLE);
         }
+    }
+
+    /// Returns the error with which a running daemon fails to reach a pool's directory.
+    public static Optional<String> loss(ClusterImage image, String member, String pool) {
+        return image.member(member)
+                .flatMap(MemberImage::load)
+                .map(load -> load.report().lostPools().get(pool));
     }
 
     public static State ofInterface(ClusterImage image, String member, String name) {

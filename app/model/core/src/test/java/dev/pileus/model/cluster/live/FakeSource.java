@@ -203,8 +203,8 @@ public final class FakeSource implements ClusterSource {
     }
 
     @Override
-    public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
-        return Optional.of(new Usage(1, 10));
+    public Usage poolUsage(String member, String pool, Duration timeout) {
+        return new Usage(1, 10);
     }
 
     @Override

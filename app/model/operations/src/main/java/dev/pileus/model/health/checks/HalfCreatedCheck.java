@@ -12,7 +12,6 @@ import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
-import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.networks.BridgeFault;
 import dev.pileus.model.networks.acl.AttachedNic;
 import dev.pileus.model.text.Phrase;
@@ -128,86 +127,57 @@ final class HalfCreatedCheck implements HealthCheck {
                 : new Entity.Network(item.project(), item.name());
     }
 
-    /// Reports a pool or network that is not `Created` or has "unavailable" warnings. Its status
-    /// covers only the member that answered the request; the warnings cover the other members.
+    /// Reports a pool or network that is not `Created`, has "unavailable" warnings or is lost. Its
+    /// status covers only the member that answered the request; the warnings cover the other
+    /// members.
     private static void judge(CheckRun run, Entity entity, String status, List<Warning> warnings) {
         var own = warnings.stream().filter(one -> isAbout(one, entity)).toList();
-        if (status.equals(StoragePool.CREATED) && own.isEmpty()) {
+        var errors = new LinkedHashMap<String, String>();
+        own.forEach(warning -> errors.putIfAbsent(warning.location(), warning.lastMessage()));
+        if (entity instanceof Entity.StoragePool(var pool)) {
+            for (var member : run.image().memberNames()) {
+                Availability.loss(run.image(), member, pool)
+                        .ifPresent(error -> errors.putIfAbsent(member, error));
+            }
+        }
+        if (status.equals(StoragePool.CREATED) && errors.isEmpty()) {
             if (entity instanceof Entity.Network network) {
                 judgeBridge(run, network);
-            } else {
-                judgeLostPool(run, entity, warnings);
             }
             return;
         }
         var kind = entity instanceof Entity.StoragePool ? "pool" : "network";
         boolean unfinished = status.equals("Pending") || status.equals("Errored");
-        var members = own.stream().map(Warning::location).toList();
+        var members = List.copyOf(errors.keySet());
         var blocked = BlockedInstances.on(run.image(), Set.copyOf(members), List.of(entity));
         var fault =
                 Phrase.of(
                         (unfinished ? "health.half." : "health.unavailable.") + kind,
                         entity.name(),
                         1);
+        var repair =
+                errors.size() > own.size()
+                        ? "health.lostPool.advice"
+                        : "health.unavailable.advice." + kind;
         var finding =
                 run.found(
                         Severity.ERROR,
                         kind + ":" + Finding.subject(entity.project(), entity.name()),
-                        own.size() + (status.equals("Errored") ? 1L : 0L),
+                        Math.max(own.size(), errors.size()) + (status.equals("Errored") ? 1L : 0L),
                         unfinished ? fault : headline(run, fault, members),
-                        own.isEmpty()
+                        errors.isEmpty()
                                 ? Phrase.of("health.half.evidence", status)
                                 : blocked.describe(
                                         Phrase.of(
                                                 "health.half.on",
                                                 CheckRun.names(members),
-                                                own.getFirst().lastMessage())),
-                        Remedy.show(
-                                Phrase.of(
-                                        unfinished
-                                                ? "health.half.advice"
-                                                : "health.unavailable.advice." + kind),
-                                entity));
+                                                errors.firstEntry().getValue())),
+                        Remedy.show(Phrase.of(unfinished ? "health.half.advice" : repair), entity));
         finding.on(
                 entity,
-                own.isEmpty()
+                errors.isEmpty()
                         ? States.definition(status)
                         : Phrase.of("health.unavailable.brief", CheckRun.names(members)));
-        members.forEach(name -> finding.onMember(name, fault));
-        blocked.addTo(finding);
-    }
-
-    /// Reports a pool that members without a warning cannot reach.
-    private static void judgeLostPool(CheckRun run, Entity pool, List<Warning> warnings) {
-        var errors = new TreeMap<String, String>();
-        for (var member : HealthSurvey.subjects(run.image())) {
-            run.survey()
-                    .member(member)
-                    .map(facts -> facts.lostPools().get(pool.name()))
-                    .ifPresent(error -> errors.put(member, error));
-        }
-        warnings.forEach(warning -> errors.remove(warning.location()));
-        if (errors.isEmpty()) {
-            return;
-        }
-        var fault = Phrase.of("health.unavailable.pool", pool.name(), 1);
-        var members = errors.keySet().stream().filter(name -> !name.isEmpty()).toList();
-        var where =
-                CheckRun.names(
-                        members.isEmpty()
-                                ? List.of(run.image().server().environment().serverName())
-                                : members);
-        var blocked = BlockedInstances.on(run.image(), errors.keySet(), List.of(pool));
-        var finding =
-                run.found(
-                        Severity.ERROR,
-                        "pool:" + pool.name(),
-                        errors.size(),
-                        headline(run, fault, members),
-                        blocked.describe(
-                                Phrase.of("health.half.on", where, errors.firstEntry().getValue())),
-                        Remedy.show(Phrase.of("health.lostPool.advice"), pool));
-        finding.on(pool, Phrase.of("health.unavailable.brief", where));
         members.forEach(name -> finding.onMember(name, fault));
         blocked.addTo(finding);
     }
