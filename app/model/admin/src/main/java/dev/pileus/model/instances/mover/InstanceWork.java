@@ -78,8 +78,20 @@ public record InstanceWork(StepContext context) {
                         store(key, update, read.etag());
                     }
                 };
-        Retry.immediately(5)
-                .run(attempt, ClientException.class, e -> e.isRefusal(CHANGED_MEANWHILE));
+        Runnable withNewestEtag =
+                () ->
+                        Retry.immediately(5)
+                                .run(
+                                        attempt,
+                                        ClientException.class,
+                                        e -> e.isRefusal(CHANGED_MEANWHILE));
+        CLEAN_UP.run(withNewestEtag, RuntimeException.class, InstanceWork::isBusy);
+    }
+
+    /// Returns whether a server has refused a change while it clears up after an init that has
+    /// exited.
+    private static boolean isBusy(RuntimeException failure) {
+        return String.valueOf(failure.getMessage()).contains("Instance is busy running");
     }
 
     /// A server reports a failure if it has stored a change but cannot write the instance's
