@@ -109,7 +109,9 @@ class CompareHostsIT {
         }
         incus(first, "network create lan --type=macvlan");
         incus(first, "network create br0 ipv4.address=none ipv6.address=none");
-        incus(first, "launch busybox web --target srv-a -c security.idmap.isolated=true");
+        incus(
+                first,
+                "launch busybox web --target srv-a -c security.idmap.isolated=true -c limits.memory=128MiB");
     }
 
     private static void plant(SeparateHosts hosts) {
