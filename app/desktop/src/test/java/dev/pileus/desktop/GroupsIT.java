@@ -174,24 +174,16 @@ class GroupsIT {
             window.choose("#move-target", "m3");
             window.photographInAllLooks("instances-move");
             window.click("#wizard-next");
-            confirmCopyWithRsync(window);
             awaitNotice(window, "2 instances are on m3.");
             assertThat(incus.client("list", "-c", "nL", "-f", "csv"))
                     .isEqualToIgnoringWhitespace("a1,m3 a2,m3");
 
             window.awaitImage("both on m3", TIMEOUT, image -> image.instancesOn("m3").size() == 2);
             robot.clickOn("Undo");
-            confirmCopyWithRsync(window);
             awaitNotice(window, "Undone. 2 instances are on m1, m2.");
             assertThat(incus.client("list", "-c", "nL", "-f", "csv"))
                     .isEqualToIgnoringWhitespace("a1,m1 a2,m2");
         }
-    }
-
-    /// A move that may change files is reviewed even if its instances are stopped.
-    private static void confirmCopyWithRsync(LiveConsole window) {
-        window.awaitSaid("a1, a2 may lose hard links and ACLs");
-        window.click("#plan-run");
     }
 
     private LiveConsole open(RealCluster cluster) throws Exception {
