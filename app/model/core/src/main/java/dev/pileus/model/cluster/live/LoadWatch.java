@@ -293,6 +293,8 @@ public final class LoadWatch {
                             && LOST_POOL.matcher(words).find()) {
                         lost.put(pool.name(), words);
                     }
+                } catch (IllegalArgumentException nameless) {
+                    // A pool whose name forms no path has no usage.
                 }
             }
         }
