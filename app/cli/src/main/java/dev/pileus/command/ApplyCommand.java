@@ -145,8 +145,7 @@ final class ApplyCommand extends ConsoleCommand {
 
         application.verifyCluster(read);
         var image =
-                ClusterReading.withServices(
-                        cluster, invocation, application.saved().request(), read);
+                ClusterReading.withHosts(cluster, invocation, application.saved().request(), read);
         var request = application.saved().request();
         var sources = cluster.sources(invocation);
         var unread = PlanFacts.of(image, sources.remote());

@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.base.Retry;
 import dev.pileus.model.backup.job.BackupStatus;
+import dev.pileus.model.balance.moves.BalanceRequest;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
@@ -12,6 +13,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.state.HiddenOutages;
 import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.compare.HostReadings;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
@@ -121,8 +123,8 @@ final class ClusterReading {
                 });
     }
 
-    /// Adds what the services say about the members that the request takes away.
-    static ClusterImage withServices(
+    /// Adds the hosts' ID ranges, and what the services say about the members that leave.
+    static ClusterImage withHosts(
             ConnectedCluster cluster, Invocation invocation, PlanRequest request, ClusterImage read)
             throws InterruptedException {
         var image = withOutages(cluster, invocation, request, read);
@@ -130,10 +132,22 @@ final class ClusterReading {
                 request instanceof MemberRequest.Evacuate
                         || request instanceof MemberRequest.EvacuateSeveral
                         || request instanceof MemberRequest.Remove;
+        boolean moves =
+                leaves
+                        || request instanceof MemberRequest.Restore
+                        || request instanceof MemberRequest.RestoreSeveral
+                        || request instanceof InstanceRequest.Move
+                        || request instanceof BalanceRequest;
         return HostInquiry.inform(
                 cluster.hosts(invocation),
-                image,
+                moves ? withIdRoom(cluster, invocation, image) : image,
                 leaves ? request.subject().all().stream().map(Subject::name).toList() : List.of(),
                 invocation.clock());
+    }
+
+    static ClusterImage withIdRoom(
+            ConnectedCluster cluster, Invocation invocation, ClusterImage image)
+            throws InterruptedException {
+        return image.withObservation(HostReadings.readIdRoom(cluster.hosts(invocation), image));
     }
 }

@@ -287,7 +287,8 @@ final class PlanCommand {
         @Override
         protected int run(Invocation invocation) throws InterruptedException {
             try (var cluster = connect.openToRead(invocation)) {
-                var image = ClusterReading.fresh(cluster, invocation);
+                var read = ClusterReading.fresh(cluster, invocation);
+                var image = ClusterReading.withIdRoom(cluster, invocation, read);
                 var measured = HeldMemory.measure(cluster.connection().api(), image);
                 var proposal = Balancer.propose(measured, new BalanceLimits(maxMoves, liveOnly));
                 var summary =

@@ -25,7 +25,7 @@ abstract class PlanningCommand extends ConsoleCommand {
         try (var cluster = connect.openToRead(invocation)) {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);
-            var image = ClusterReading.withServices(cluster, invocation, request, read);
+            var image = ClusterReading.withHosts(cluster, invocation, request, read);
             var facts = Planner.read(request, cluster.sources(invocation), image);
             return output.save(request, facts, cluster, invocation);
         }

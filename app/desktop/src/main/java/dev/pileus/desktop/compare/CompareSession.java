@@ -24,7 +24,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
 /// Compares the members when the tab is shown or the user asks: first their daemons, and then their
-/// hosts, which take longer. It also gives the health checks the ID ranges. FX thread only.
+/// hosts, which take longer. It also gives plans and Health the ID ranges. FX thread only.
 final class CompareSession {
     /// How long a result is shown again without asking the members.
     private static final Duration RECENT = Duration.ofMinutes(1);
@@ -154,7 +154,7 @@ final class CompareSession {
     private void finish(Result complete) {
         result.set(Optional.of(complete));
         progress.set(Optional.empty());
-        observations.accept(complete.comparison().hosts());
+        publish(complete.comparison().hosts());
         var rows = complete.comparison().rows(ComparisonRow.Weight.MATTERS);
         if (!rows.equals(mattering)) {
             mattering = rows;
@@ -162,12 +162,17 @@ final class CompareSession {
         }
     }
 
+    private void publish(HostReadings readings) {
+        observations.accept(readings);
+        observations.accept(readings.idRoom());
+    }
+
     private void fail(Throwable failure) {
         outdatedAt = time.instant();
         progress.set(Optional.of(ErrorTexts.of(failure)));
     }
 
-    /// Reads the ID ranges once for each host access and number of members, if Health needs them.
+    /// Reads the ID ranges once for each host access and number of members, if they are needed.
     private void readIdRanges(ClusterImage image, HostSettings access) {
         List<Object> occasion = List.of(access, image.members().size());
         if (!occasion.equals(idRangesFor) && HostReadings.needsIdRanges(image)) {
@@ -175,7 +180,7 @@ final class CompareSession {
             context.start(
                     "read ID ranges",
                     () -> HostReadings.readIdRanges(hosts.get().hosts(), image),
-                    observations,
+                    this::publish,
                     context::report);
         }
     }

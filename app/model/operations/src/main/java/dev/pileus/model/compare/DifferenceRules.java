@@ -3,6 +3,7 @@ package dev.pileus.model.compare;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.compare.ComparisonRow.Weight;
 import dev.pileus.model.compare.Trait.Kind;
+import dev.pileus.model.forecast.start.IdRoom;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,7 +137,7 @@ record DifferenceRules(ClusterImage image, Map<String, MemberTraits> members, Ho
     }
 
     private ComparisonRow idRange(Spread spread) {
-        long most = image.instances().stream().mapToLong(IdRanges::needed).max().orElse(0);
+        long most = image.instances().stream().mapToLong(IdRoom::needed).max().orElse(0);
         var small = spread.with(value -> IdRanges.size(value).orElse(Long.MAX_VALUE) < most);
         if (small.isEmpty()) {
             return spread.usualRow(Weight.SHOWN, spread.minority());
@@ -148,9 +149,9 @@ record DifferenceRules(ClusterImage image, Map<String, MemberTraits> members, Ho
                         .orElseThrow();
         long unfit =
                 image.instances().stream()
-                        .filter(instance -> IdRanges.needed(instance) > least)
+                        .filter(instance -> IdRoom.needed(instance) > least)
                         .count();
-        var key = least < IdRanges.SHARED ? "compare.ids.unprivileged" : "compare.ids.isolated";
+        var key = least < IdRoom.SHARED ? "compare.ids.unprivileged" : "compare.ids.isolated";
         return spread.row(
                 Weight.MATTERS,
                 small,

@@ -3,11 +3,14 @@ package dev.pileus.model.compare;
 import dev.pileus.base.Deadline;
 import dev.pileus.base.PackagedText;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.start.IdRoom;
 import dev.pileus.model.hosts.HostRound;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.Hosts;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,10 +63,10 @@ public record HostReadings(Map<String, HostTraits> byMember, Map<String, Phrase>
                 image);
     }
 
-    /// Returns whether the health checks need the ID ranges, as they do with isolated containers.
+    /// Returns whether plans and Health need the ID ranges, as they do with isolated containers.
     public static boolean needsIdRanges(ClusterImage image) {
         return image.members().size() > 1
-                && image.instances().stream().anyMatch(IdRanges::isIsolated);
+                && image.instances().stream().anyMatch(IdRoom::isIsolated);
     }
 
     /// Reads only the ID ranges, which takes no longer than a login. Blocks.
@@ -74,6 +77,12 @@ public record HostReadings(Map<String, HostTraits> byMember, Map<String, Phrase>
                 new HostRound(hosts, FUNCTIONS + "id_ranges", ID_RANGES_TIMEOUT, end),
                 hosts,
                 image);
+    }
+
+    /// Reads the ID ranges for a plan, if it needs them and host access is saved. Blocks.
+    public static IdRoom readIdRoom(SavedHosts saved, ClusterImage image)
+            throws InterruptedException {
+        return needsIdRanges(image) ? readIdRanges(saved.hosts(), image).idRoom() : IdRoom.UNKNOWN;
     }
 
     private static HostReadings read(HostRound round, Hosts hosts, ClusterImage image)
@@ -107,6 +116,14 @@ public record HostReadings(Map<String, HostTraits> byMember, Map<String, Phrase>
     /// Returns the readings in an image; none if the hosts were not read.
     public static HostReadings in(ClusterImage image) {
         return image.observations().get(HostReadings.class).orElse(NONE);
+    }
+
+    public IdRoom idRoom() {
+        var sizes = new HashMap<String, Long>();
+        byMember.forEach((member, host) ->
+                IdRanges.size(host.values().getOrDefault(new Trait(Trait.Kind.ID_RANGE), ""))
+                        .ifPresent(size -> sizes.put(member, size)));
+        return new IdRoom(sizes);
     }
 
     MemberTraits of(String member) {

@@ -1,17 +1,12 @@
 package dev.pileus.model.compare;
 
-import dev.pileus.api.Flags;
-import dev.pileus.api.Instance;
 import dev.pileus.model.text.Phrase;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Compares root's ranges in `/etc/subuid` and `/etc/subgid` with what containers need.
+/// Measures and formats root's ranges in `/etc/subuid` and `/etc/subgid`.
 final class IdRanges {
-    /// The IDs that all ordinary containers share, and the usual size of an isolated one's range.
-    static final long SHARED = 65_536;
-
     private static final Pattern RANGE = Pattern.compile("\\d+:(\\d{1,12})");
 
     private IdRanges() {}
@@ -44,22 +39,5 @@ final class IdRanges {
                 .results()
                 .mapToLong(range -> Long.parseLong(range.group(1)))
                 .sum();
-    }
-
-    static boolean isIsolated(Instance instance) {
-        return Flags.isOn(instance.setting("security.idmap.isolated")) && isUnprivileged(instance);
-    }
-
-    private static boolean isUnprivileged(Instance instance) {
-        return !instance.isVirtualMachine() && !Flags.isOn(instance.setting("security.privileged"));
-    }
-
-    /// Returns the fewest IDs that root needs on a host to start an instance there.
-    static long needed(Instance instance) {
-        if (!isIsolated(instance)) {
-            return isUnprivileged(instance) ? SHARED : 0;
-        }
-        var size = instance.setting("security.idmap.size");
-        return SHARED + (size.matches("\\d{1,10}") ? Long.parseLong(size) : SHARED);
     }
 }

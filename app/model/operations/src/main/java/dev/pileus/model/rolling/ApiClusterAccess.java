@@ -28,11 +28,13 @@ import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.compare.HostReadings;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Troubles;
 import dev.pileus.model.connections.WorkEvents;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
+import dev.pileus.model.forecast.start.IdRoom;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.health.survey.HealthSurvey;
@@ -77,6 +79,7 @@ final class ApiClusterAccess implements ClusterAccess {
     private final SavedHosts hosts;
     private final InstantSource time;
     private final Supplier<ClusterImage> watched;
+    private volatile Optional<IdRoom> ownIdRoom = Optional.empty();
 
     ApiClusterAccess(
             ClusterConnection connection,
@@ -100,7 +103,8 @@ final class ApiClusterAccess implements ClusterAccess {
             var read = OwnWork.withoutRun(FreshImage.read(api, HealthChecks.PARTS, PROBE, time));
             var image =
                     EarlierSilence.addTo(read, watched.get())
-                            .withObservation(HostStatements.read(hosts.file()));
+                            .withObservation(HostStatements.read(hosts.file()))
+                            .withObservation(idRoom(read));
             var ceph = CephSurvey.take(cephServices, image, time);
             var members =
                     HealthSurvey.takeWithoutNetworks(api, image, HealthChecks.MEMBER_TIMEOUT, time);
@@ -109,6 +113,15 @@ final class ApiClusterAccess implements ClusterAccess {
         } catch (InterruptedException closed) {
             throw RunContext.cancelled();
         }
+    }
+
+    /// Prefers the window's ID ranges, which each comparison renews. Otherwise it reads them once.
+    private IdRoom idRoom(ClusterImage image) throws InterruptedException {
+        var shown = watched.get().observations().get(IdRoom.class);
+        if (shown.isEmpty() && ownIdRoom.isEmpty() && HostReadings.needsIdRanges(image)) {
+            ownIdRoom = Optional.of(HostReadings.readIdRoom(hosts, image));
+        }
+        return shown.or(() -> ownIdRoom).orElse(IdRoom.UNKNOWN);
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.start.IdRoom;
 import dev.pileus.model.forecast.start.Outages;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.text.Remark;
@@ -253,6 +254,17 @@ class OutageForecastTest {
                                 .with("volatile.idmap.base", base));
 
         assertThat(evacuation(scene.image())).hasSize(risks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 131071, 1", "true, 131072, 0", "false, 65536, 0", "false, 65535, 1"})
+    void aTargetNeedsEnoughIds(String isolated, long ids, int risks) {
+        scene.add(guest("web").with("security.idmap.isolated", isolated));
+        var image = scene.image().withObservation(new IdRoom(Map.of("m2", ids)));
+
+        assertThat(evacuation(image))
+                .hasSize(risks)
+                .allMatch(risk -> risk.startsWith("CERTAIN START idRange"));
     }
 
     private static Scene cluster(Software software, String... members) {

@@ -15,6 +15,7 @@ public enum Hazard {
     BACKUPS("plan.start.backups"),
     CPU("plan.start.cpu"),
     HOST_DEVICE("plan.start.hostDevice"),
+    ID_RANGE("plan.start.idRange"),
     INTERFACE("plan.start.interface"),
     MEMORY("plan.start.memory"),
     MEMORY_UNREAD("plan.start.memoryUnread"),

@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.start;
 
-import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.stream.Stream;
@@ -8,8 +7,6 @@ import java.util.stream.Stream;
 /// Finds the isolated containers that would share host IDs. Each member assigns its ranges alone,
 /// and a container keeps its range when it moves.
 record IdmapCheck(Residents residents) implements StartCheck {
-    private static final long DEFAULT_SIZE = 65_536;
-
     @Override
     public boolean concerns(Arrival arrival) {
         return base(arrival.instance()) > 0;
@@ -28,16 +25,11 @@ record IdmapCheck(Residents residents) implements StartCheck {
 
     /// Returns 0 for an instance that is not isolated.
     private static long base(Instance instance) {
-        return Flags.isOn(instance.setting("security.idmap.isolated"))
-                ? number(instance.volatileKey("volatile.idmap.base"), 0)
-                : 0;
+        var base = instance.volatileKey("volatile.idmap.base");
+        return IdRoom.isIsolated(instance) && base.matches("\\d{1,10}") ? Long.parseLong(base) : 0;
     }
 
     private static long end(Instance instance) {
-        return base(instance) + number(instance.setting("security.idmap.size"), DEFAULT_SIZE);
-    }
-
-    private static long number(String text, long otherwise) {
-        return text.matches("\\d{1,10}") ? Long.parseLong(text) : otherwise;
+        return base(instance) + IdRoom.ownSize(instance);
     }
 }

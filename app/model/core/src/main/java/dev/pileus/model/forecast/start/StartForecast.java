@@ -87,6 +87,7 @@ public final class StartForecast {
                         new BridgeCheck(image, placed, lasting),
                         new HostTrafficCheck(image),
                         new IdmapCheck(placed),
+                        new IdRoomCheck(IdRoom.in(image)),
                         new ArchitectureCheck(image),
                         new HypervisorCheck(image),
                         new StartSettingsCheck(image.server()),
