@@ -225,7 +225,7 @@ class ActivityIT {
         assertThat(lines)
                 .containsExactly(
                         "Member changed: node4 · by ada",
-                        "Instance shut down: web-01 · on node2 · by ada",
+                        "Instance shut down or exited: web-01 · on node2 · by ada",
                         "Volume deleted: fast/volumes/images/9c9c9c9c9c9c · on node3 · by ada",
                         "Storage pool created: fast · on node1, node2 · by ada");
         assertThat(console.says("Running a command in web-01")).isTrue();

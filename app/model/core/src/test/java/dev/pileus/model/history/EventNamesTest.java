@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EventNamesTest {
     @ParameterizedTest
     @CsvSource({
-        "instance-shutdown,Instance shut down,インスタンスのシャットダウン",
+        "instance-shutdown,Instance shut down or exited,インスタンスのシャットダウンまたは終了",
         "storage-volume-snapshot-created,Volume snapshot created,ボリュームのスナップショットの作成",
         "cluster-disabled,Server left the cluster,サーバーがクラスターから離脱",
         "instance-exec,Command run,コマンドの実行",
