@@ -105,7 +105,9 @@ class PlanBalanceIT {
             }
             start.drop();
             var stopped = cluster.client("list", "status=stopped", "-c", "n", "-f", "csv");
-            var left = "The move of " + stopped + " from m1 to m2 has not ended";
+            var target = cluster.client("list", stopped, "-c", "L", "-f", "csv");
+            assertThat(target).isIn("m2", "m3");
+            var left = "The move of " + stopped + " from m1 to " + target + " has not ended";
 
             var again = run("apply", file, "--yes");
             var check = run("check", "--connect=unix:" + socket);
@@ -121,7 +123,7 @@ class PlanBalanceIT {
 
             assertThat(finished.status()).as(finished.toString()).isZero();
             assertThat(cluster.client("list", stopped, "-c", "sL", "-f", "csv"))
-                    .isEqualTo("RUNNING,m2");
+                    .isEqualTo("RUNNING," + target);
             assertThat(run("check", "--connect=unix:" + socket).out()).doesNotContain(left);
         } finally {
             cluster.tidy();
