@@ -115,7 +115,9 @@ final class OutageDrill {
         var answer =
                 poll(json ->
                         json.path("status").asInt() == 0
-                                || json.at("/ways_out/0/recommended").asBoolean(false));
+                                || json.at("/ways_out/0/recommended").asBoolean(false)
+                                || (json.toString().contains("If you have made room")
+                                        && !json.path("ways_out").isEmpty()));
         if (answer.path("status").asInt() != 0) {
             take(WayOut.Kind.START);
         }

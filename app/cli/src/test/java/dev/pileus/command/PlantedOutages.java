@@ -169,8 +169,9 @@ final class PlantedOutages {
                                     .findValue("next")
                                     .asString())
                     .contains("Replace the cluster certificate");
-            a.incus("cluster", "update-certificate", "/root/cluster.crt", "/root/cluster.key")
-                    .output();
+            // A daemon that has just started may drop the request.
+            var update = "cluster update-certificate /root/cluster.crt /root/cluster.key";
+            RenewalDrill.eventually(() -> a.incus(update.split(" ", -1)).output());
             book.save(saved);
         }
         drill.finish();

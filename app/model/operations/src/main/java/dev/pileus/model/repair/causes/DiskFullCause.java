@@ -12,8 +12,10 @@ final class DiskFullCause implements OutageCause {
     /// The least room in bytes; Incus and LXD reserve three segments of 8 MiB for their log.
     private static final long NEEDED = 24L << 20;
 
+    /// The last is how SQLite reports that it could not enlarge its shared file at the start.
     static final Pattern LOGGED =
-            Pattern.compile("(?i)no space left|not enough space|disk is full|quota exceeded");
+            Pattern.compile(
+                    "(?i)no space left|not enough space|disk is full|quota exceeded|SQLITE_IOERR_SHMSIZE");
 
     @Override
     public String code() {

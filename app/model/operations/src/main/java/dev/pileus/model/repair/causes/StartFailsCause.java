@@ -14,6 +14,9 @@ final class StartFailsCause implements OutageCause {
             Pattern.compile(
                     "^(Error|pileus|panic|fatal error): |^runtime(/cgo)?: .*failed|error while loading shared libraries");
 
+    /// A crash that names nothing to mend. A full disk ends LXD 5.0 in this way.
+    private static final String CRASH = "fatal error: unexpected signal";
+
     @Override
     public String code() {
         return "START_FAILS";
@@ -65,6 +68,9 @@ final class StartFailsCause implements OutageCause {
                         member,
                         error.map(line -> EvidenceTexts.logged(member, line))
                                 .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
+        if (error.filter(line -> line.text().startsWith(CRASH)).isPresent()) {
+            return Optional.of(finding.withNext(Phrase.of("diagnosis.start.crash", member.name())));
+        }
         return Optional.of(
                 state.brokenPair()
                         .map(pair ->

@@ -165,11 +165,27 @@ class HostFaultsTest {
     }
 
     @Test
-    void recommendsAStartOnceAFullDiskHasRoomAgain() {
+    void aCrashNamesNothingToMend() {
+        scene.m3
+                .stopped()
+                .host("unit ExecMainCode=1", "unit ExecMainStatus=2")
+                .logged("now", 60, "fatal error: unexpected signal during runtime execution");
+
+        assertThat(nextStep()).contains("without naming a cause", "If you have made room on m3");
+        assertThat(WayOut.of(scene.diagnosis()))
+                .containsExactly(new WayOut(WayOut.Kind.START, List.of("m3"), false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Error: open: no space left on device",
+        "pileus: cannot open the database local.db: [SQLITE_IOERR_SHMSIZE] I/O error within xShmMap"
+    })
+    void recommendsAStartOnceAFullDiskHasRoomAgain(String error) {
         scene.m3
                 .stopped()
                 .host("unit ExecMainCode=1", "unit ExecMainStatus=1", "space 900000 4096 50 100")
-                .logged("now", 60, "Error: open: no space left on device");
+                .logged("now", 60, error);
 
         assertThat(WayOut.of(scene.diagnosis()))
                 .containsExactly(new WayOut(WayOut.Kind.START, List.of("m3"), true));
