@@ -102,15 +102,11 @@ final class ApplyCommand extends ConsoleCommand {
         if (options.asks(plan, cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
-            plan =
-                    planAgain(
-                            application,
-                            ClusterReading.fresh(cluster, invocation),
-                            cluster,
-                            invocation);
+            image = ClusterReading.fresh(cluster, invocation);
+            plan = planAgain(application, image, cluster, invocation);
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
-        var result = new TerminalRun(invocation, plan).carryOut(cluster, consent);
+        var result = new TerminalRun(invocation, plan).carryOut(cluster, consent.basedOn(image));
         return status(plan, result);
     }
 

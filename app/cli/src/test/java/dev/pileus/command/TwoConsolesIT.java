@@ -71,6 +71,22 @@ class TwoConsolesIT {
                     Pair.of("evacuate m3", "remove m4"),
                     Pair.of("join m5", "remove m3"));
 
+    /// The second job begins and ends after the first was planned, and leaves no record to meet.
+    private record Overtaking(Pair pair, String refusal) {}
+
+    private static final List<Overtaking> OVERTAKINGS =
+            List.of(
+                    new Overtaking(
+                            Pair.of("move app --to m4", "evacuate m4"), "m4 has been evacuated"),
+                    new Overtaking(
+                            Pair.of("evacuate m1", "evacuate m2"), "web-2 has been moved to m4"),
+                    new Overtaking(
+                            Pair.of("move web-1 --to m4", "move web-2 --to m4"),
+                            "web-2 has been moved to m4"),
+                    new Overtaking(
+                            Pair.of("restore m1", "restore m1").after("evacuate m1"),
+                            "m1 has been restored"));
+
     @TempDir private Path directory;
     private Path traces = Path.of("");
     private int files;
@@ -94,6 +110,10 @@ class TwoConsolesIT {
             cluster.launch("web-1", "m1", "-c", "user.pileus.apart=web");
             cluster.launch("web-2", "m2", "-c", "user.pileus.apart=web");
             cluster.launch("app", "m3");
+            for (var overtaken : OVERTAKINGS) {
+                reset(cluster, watcher, overtaken.pair());
+                overtake(cluster, watcher, overtaken.pair().jobs(), overtaken.refusal());
+            }
             for (var pair : PAIRS) {
                 reset(cluster, watcher, pair);
                 List<Result> results;
@@ -107,6 +127,27 @@ class TwoConsolesIT {
                 assertPromisesKept(story, pair.jobs(), results, watcher);
             }
         }
+    }
+
+    private void overtake(
+            RealCluster cluster, ServerClient watcher, List<String> jobs, String refusal) {
+        var first = prepare(cluster, "m2", jobs.getFirst(), true);
+        succeed(cluster, jobs.getLast());
+        var before = places(watcher);
+
+        var result = first.get();
+
+        assertThat(result.status()).as(result.toString()).isEqualTo(ApplyCommand.REFUSED);
+        assertThat(result.out()).contains(refusal);
+        assertThat(places(watcher)).as("%s", jobs).isEqualTo(before);
+    }
+
+    /// Returns where each instance runs, and since when.
+    private static List<String> places(ServerClient watcher) {
+        return watcher.instances().list().stream()
+                .map(one -> one.name() + " " + one.location() + " " + one.lastUsedAt())
+                .sorted()
+                .toList();
     }
 
     private List<Result> race(
@@ -179,8 +220,14 @@ class TwoConsolesIT {
                 .toList();
     }
 
-    /// Saves a job's plan, and returns what runs it from the console of a member.
     private Supplier<Result> prepare(RealCluster cluster, String member, String job) {
+        return prepare(cluster, member, job, job.startsWith("join"));
+    }
+
+    /// Saves a job's plan, and returns what runs it from the console of a member.
+    ///
+    /// @param held whether the job reads the cluster now, and not when it is run
+    private Supplier<Result> prepare(RealCluster cluster, String member, String job, boolean held) {
         var console = InProcessCommand.in(directory.resolve(member));
         var connect = "--connect=unix:" + cluster.socket(member);
         var file = directory.resolve("file-" + ++files).toString();
@@ -202,7 +249,7 @@ class TwoConsolesIT {
         var planned = console.run(words.toArray(String[]::new));
         assertThat(planned.status()).as(planned.toString()).isZero();
         String[] apply = {"apply", file, "--yes", "--acknowledge"};
-        return job.startsWith("join") ? heldAtPlan(console, apply) : () -> console.run(apply);
+        return held ? heldAtPlan(console, apply) : () -> console.run(apply);
     }
 
     /// Returns the words of a rolling run of one member, whose command leaves a file in [#traces].

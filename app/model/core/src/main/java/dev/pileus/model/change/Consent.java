@@ -1,5 +1,6 @@
 package dev.pileus.model.change;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -13,12 +14,14 @@ import java.util.Optional;
 /// @param acknowledgement the statement that the user has ticked
 /// @param production whether the user has confirmed that a production cluster is meant
 /// @param reason why the user does it, for other consoles to show; may be empty
+/// @param basis the state of the cluster from which the plan was computed; empty if not known
 public record Consent(
         boolean reviewed,
         List<Remark> cautions,
         Optional<Phrase> acknowledgement,
         boolean production,
-        String reason) {
+        String reason,
+        ClusterImage basis) {
 
     public static final int LONGEST_REASON = 200;
 
@@ -29,6 +32,15 @@ public record Consent(
         cautions = List.copyOf(cautions);
     }
 
+    public Consent(
+            boolean reviewed,
+            List<Remark> cautions,
+            Optional<Phrase> acknowledgement,
+            boolean production,
+            String reason) {
+        this(reviewed, cautions, acknowledgement, production, reason, ClusterImage.nothing());
+    }
+
     /// Returns the consent of a user who has read the plan and ticked its acknowledgement.
     public static Consent to(PlannedChange plan) {
         return new Consent(true, plan.cautions(), plan.acknowledgement(), false, "");
@@ -37,7 +49,7 @@ public record Consent(
     /// Returns a copy in which the user has also confirmed that a production cluster may be
     /// changed.
     public Consent onProduction() {
-        return new Consent(reviewed, cautions, acknowledgement, true, reason);
+        return new Consent(reviewed, cautions, acknowledgement, true, reason, basis);
     }
 
     /// Returns a copy with a reason, as one line of at most [#LONGEST_REASON] characters.
@@ -46,6 +58,11 @@ public record Consent(
         if (line.length() > LONGEST_REASON) {
             throw new IllegalArgumentException("The reason is too long");
         }
-        return new Consent(reviewed, cautions, acknowledgement, production, line);
+        return new Consent(reviewed, cautions, acknowledgement, production, line, basis);
+    }
+
+    /// Returns a copy that lapses if other work has changed the plan's [Premises] since this state.
+    public Consent basedOn(ClusterImage image) {
+        return new Consent(reviewed, cautions, acknowledgement, production, reason, image);
     }
 }

@@ -188,8 +188,9 @@ public final class PlanRunner {
 
     /// Runs a plan and blocks until it has ended. A refused plan sends no request; its outcome
     /// holds the [#refusals]. A plan with a claim is recorded in the cluster first, and is refused
-    /// if that shows conflicting work. The results that the plan expects are then read back from
-    /// the server, and the outcome is not done if one differs harmfully or cannot be confirmed.
+    /// if that shows conflicting work, or if its [Premises] have changed. The results that the plan
+    /// expects are then read back from the server, and the outcome is not done if one differs
+    /// harmfully or cannot be confirmed.
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
@@ -205,7 +206,7 @@ public final class PlanRunner {
                         InstantSource.system(),
                         claim.get(),
                         client.get(),
-                        consent.reason(),
+                        consent,
                         ofRun)) {
             var unbegun = acquire(lease, plan, progress);
             if (unbegun.isPresent()) {

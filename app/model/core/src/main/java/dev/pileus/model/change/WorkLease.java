@@ -52,6 +52,7 @@ final class WorkLease implements AutoCloseable {
     private final InstantSource time;
     private final boolean ofRun;
     private final WorkRecord work;
+    private final Premises premises;
     private final Repeater renewal;
     private volatile boolean written;
     private volatile boolean lost;
@@ -65,7 +66,7 @@ final class WorkLease implements AutoCloseable {
             InstantSource time,
             WorkClaim claim,
             String client,
-            String reason,
+            Consent consent,
             boolean ofRun) {
         this.server = server.within(BRIEF);
         this.time = time;
@@ -74,7 +75,14 @@ final class WorkLease implements AutoCloseable {
         var now = time.instant();
         work =
                 new WorkRecord(
-                        id, claim, ConsoleProcess.current(), client, reason, now, now.plus(TERM));
+                        id,
+                        claim,
+                        ConsoleProcess.current(),
+                        client,
+                        consent.reason(),
+                        now,
+                        now.plus(TERM));
+        premises = new Premises(claim, consent.basis());
         renewal = new Repeater("work", RENEWAL, Duration.ZERO, this::renew);
     }
 
@@ -95,6 +103,7 @@ final class WorkLease implements AutoCloseable {
             LOG.warn("The work of other consoles is not known: {}", failure.getMessage());
             refusal = Optional.empty();
         }
+        refusal = refusal.or(() -> premises.refusal(server));
         granted = refusal.isEmpty();
         if (granted && written) {
             renewal.start(RENEWAL);

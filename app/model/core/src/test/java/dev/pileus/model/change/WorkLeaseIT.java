@@ -157,7 +157,13 @@ class WorkLeaseIT {
     }
 
     private static WorkLease lease(ServerApi server, WorkClaim claim) {
-        return new WorkLease(server, InstantSource.system(), claim, "anna", "new memory", false);
+        return new WorkLease(
+                server,
+                InstantSource.system(),
+                claim,
+                "anna",
+                Consent.NONE.because("new memory"),
+                false);
     }
 
     private static List<WorkRecord> records(ServerApi server) {

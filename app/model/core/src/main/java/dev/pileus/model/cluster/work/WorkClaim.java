@@ -49,6 +49,11 @@ public record WorkClaim(
             return this == UNKNOWN || switchesCluster();
         }
 
+        /// Returns whether the job may move instances between members.
+        public boolean placesInstances() {
+            return this == EVACUATION || this == RESTORE || this == MOVE || this == REMOVAL;
+        }
+
         boolean changesMembership() {
             return this == REMOVAL || this == JOIN || this == RENEWAL;
         }
