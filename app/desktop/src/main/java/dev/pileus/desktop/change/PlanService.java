@@ -199,8 +199,7 @@ public final class PlanService {
     }
 
     /// Returns a job whose retry skips the completed steps. A retry reruns the same plan, except
-    /// that an undo, and a plan that has never begun, are planned anew from the cluster's current
-    /// state.
+    /// that an undo is planned anew from the cluster's current state.
     private PlanJob resumable(Subject subject, List<PlanOption> options, boolean undoes) {
         var retried =
                 options.stream()
@@ -208,17 +207,13 @@ public final class PlanService {
                                 option.retriedBy((shown, done) -> {
                                     var job = resumable(subject, options, undoes);
                                     planning.plan(
-                                            undoes || (done.isEmpty() && wasRefused(subject))
+                                            undoes
                                                     ? option
                                                     : option.repeating(
                                                             subject, shown, cluster.image()::get),
                                             plan -> start(job, plan, confirmed(shown), done));
                                 }));
         return new PlanJob(subject, retried.toList(), undoes);
-    }
-
-    private boolean wasRefused(Subject subject) {
-        return lastOutcome(subject).filter(Outcome::isRefused).isPresent();
     }
 
     private void show(PlanJob job, Optional<PlanRun> execution) {
@@ -284,15 +279,14 @@ public final class PlanService {
     /// @param done the rows that an earlier attempt has completed
     private void start(PlanJob job, PlannedChange change, Consent consent, Set<Object> done) {
         var subject = job.subject();
-        var image = cluster.image().get();
-        var started = running.add(job.startedIn(image), new PlanRun(change, done));
+        var started = running.add(job.startedIn(cluster.image().get()), new PlanRun(change, done));
         notices.started(subject);
         activity.show(started);
         heldRestores.follow(started);
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
-                () -> runner.run(change, consent.basedOn(image), started.run()),
+                () -> runner.run(change, consent, started.run()),
                 result -> ended(started, job.undoes() ? result.asUndo() : result),
                 failure -> {
                     LOG.error("The plan for {} broke off", subject.name(), failure);

@@ -68,7 +68,8 @@ final class StartFailsCause implements OutageCause {
                         member,
                         error.map(line -> EvidenceTexts.logged(member, line))
                                 .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
-        if (error.filter(line -> line.text().startsWith(CRASH)).isPresent()) {
+        if (state.brokenPair().isEmpty()
+                && error.filter(line -> line.text().startsWith(CRASH)).isPresent()) {
             return Optional.of(finding.withNext(Phrase.of("diagnosis.start.crash", member.name())));
         }
         return Optional.of(

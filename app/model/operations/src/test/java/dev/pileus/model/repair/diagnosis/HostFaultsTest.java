@@ -165,6 +165,16 @@ class HostFaultsTest {
     }
 
     @Test
+    void aCrashDoesNotHideABrokenPair() {
+        scene.m3
+                .stopped()
+                .host("unit ExecMainCode=1", "unit ExecMainStatus=2", "badpair server")
+                .logged("now", 60, "fatal error: unexpected signal during runtime execution");
+
+        assertThat(nextStep()).contains("server.crt and server.key");
+    }
+
+    @Test
     void aCrashNamesNothingToMend() {
         scene.m3
                 .stopped()
