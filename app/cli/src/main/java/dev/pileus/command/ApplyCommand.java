@@ -91,7 +91,7 @@ final class ApplyCommand extends ConsoleCommand {
 
     private int apply(PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {
-        var image = ClusterReading.fresh(cluster, invocation);
+        var image = read(application, cluster, invocation);
         var plan = planAgain(application, image, cluster, invocation);
         review(plan, image, cluster, invocation);
         if (dryRun) {
@@ -102,7 +102,7 @@ final class ApplyCommand extends ConsoleCommand {
         if (options.asks(plan, cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
-            image = ClusterReading.fresh(cluster, invocation);
+            image = read(application, cluster, invocation);
             plan = planAgain(application, image, cluster, invocation);
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
@@ -130,18 +130,23 @@ final class ApplyCommand extends ConsoleCommand {
                 : TerminalRun.status(result);
     }
 
+    /// Reads the cluster and its hosts, and fails unless the plan file is for this cluster.
+    private static ClusterImage read(
+            PlanApplication application, ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException, PlanFileException {
+        var image = ClusterReading.fresh(cluster, invocation);
+        application.verifyCluster(image);
+        return ClusterReading.withHosts(cluster, invocation, application.saved().request(), image);
+    }
+
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its
     /// consequences.
     private ReopenedPlan planAgain(
             PlanApplication application,
-            ClusterImage read,
+            ClusterImage image,
             ConnectedCluster cluster,
             Invocation invocation)
             throws InterruptedException, PlanFileException {
-
-        application.verifyCluster(read);
-        var image =
-                ClusterReading.withHosts(cluster, invocation, application.saved().request(), read);
         var request = application.saved().request();
         var sources = cluster.sources(invocation);
         var unread = PlanFacts.of(image, sources.remote());

@@ -130,10 +130,13 @@ public final class PlanService {
     }
 
     private void propose(PlanRequest request, List<PlanOption> options) {
-        propose(
-                request.plansRemainder()
-                        ? new PlanJob(request.subject(), options, false)
-                        : resumable(request.subject(), options, false));
+        propose(job(request, options));
+    }
+
+    private PlanJob job(PlanRequest request, List<PlanOption> options) {
+        return request.plansRemainder()
+                ? new PlanJob(request.subject(), options, false)
+                : resumable(request.subject(), options, false);
     }
 
     /// Opens the plan dialog for a database repair. A repair has no change request, since it is
@@ -183,11 +186,12 @@ public final class PlanService {
         if (needsReview(plan)) {
             propose(proposal);
         } else if (!refuseIfReadOnly()) {
-            start(
-                    resumable(proposal.request().subject(), options, false),
-                    plan,
-                    Consent.NONE,
-                    Set.of());
+            // A retry of work that other consoles can overtake must be planned and shown anew.
+            var job =
+                    plan.claim().isPresent()
+                            ? job(proposal.request(), options)
+                            : resumable(proposal.request().subject(), options, false);
+            start(job, plan, Consent.NONE, Set.of());
         }
     }
 
@@ -279,14 +283,15 @@ public final class PlanService {
     /// @param done the rows that an earlier attempt has completed
     private void start(PlanJob job, PlannedChange change, Consent consent, Set<Object> done) {
         var subject = job.subject();
-        var started = running.add(job.startedIn(cluster.image().get()), new PlanRun(change, done));
+        var image = cluster.image().get();
+        var started = running.add(job.startedIn(image), new PlanRun(change, done));
         notices.started(subject);
         activity.show(started);
         heldRestores.follow(started);
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
-                () -> runner.run(change, consent, started.run()),
+                () -> runner.run(change, consent.basedOn(image), started.run()),
                 result -> ended(started, job.undoes() ? result.asUndo() : result),
                 failure -> {
                     LOG.error("The plan for {} broke off", subject.name(), failure);
