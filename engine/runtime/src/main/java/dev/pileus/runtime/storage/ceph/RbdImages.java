@@ -113,8 +113,12 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
         client.runLong(RBD, creating("cp", spec(source), spec(image), QUIET));
     }
 
+    /// Resizes an image, unless it has that size, which `rbd` would refuse.
     void resize(String image, long bytes) {
-        client.runLong(RBD, "resize", spec(image), "--size", bytes + "B", "--allow-shrink", QUIET);
+        if (known(image).size() != bytes) {
+            client.runLong(
+                    RBD, "resize", spec(image), "--size", bytes + "B", "--allow-shrink", QUIET);
+        }
     }
 
     void rename(String from, String to) {

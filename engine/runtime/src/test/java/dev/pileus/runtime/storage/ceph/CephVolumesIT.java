@@ -13,6 +13,7 @@ import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,21 @@ class CephVolumesIT extends VolumeDriverContract {
 
         assertThat(driver().usage(volume("a"), VolumeDriver.CURRENT).total()).isEqualTo(512 * MIB);
         assertThat(read(volume("a"))).isEqualTo("one");
+    }
+
+    /// A copy or a restore asks for the size that a volume has. The other tests map through FUSE on
+    /// a host without the module `rbd`.
+    @Test
+    void theKernelsMapperAcceptsAnUnchangedSize() {
+        driver().create(volume("a"), new VolumeSettings(32 * MIB, ""));
+        var host = new CephHost(ceph.clientEnvironment(), Duration.ofMinutes(1), Clock.systemUTC());
+        var images =
+                new RbdImages(CephClient.of(host, "ceph", member.config()), "volumes", List.of());
+
+        for (long size : List.of(32 * MIB, 40 * MIB, 40 * MIB)) {
+            new KernelMapper(images).resize("container_a", member.stateDir(), size);
+            assertThat(images.known("container_a").size()).isEqualTo(size);
+        }
     }
 
     @Test
