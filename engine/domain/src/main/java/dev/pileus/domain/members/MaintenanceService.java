@@ -69,16 +69,20 @@ public final class MaintenanceService {
     }
 
     /// Resets a phase left by interrupted work, as after a restart: EVACUATING becomes CREATED, and
-    /// RESTORING becomes EVACUATED.
+    /// RESTORING becomes EVACUATED. Does nothing if the member has just been renamed or removed.
     public void settle(String name) {
-        database.change(reader -> {
-            var member = MembersReader.known(MembersRepository.all(reader), name);
-            return switch (member.phase()) {
-                case EVACUATING -> MembersRepository.phase(member, MemberPhase.CREATED);
-                case RESTORING -> MembersRepository.phase(member, MemberPhase.EVACUATED);
-                case CREATED, PENDING, EVACUATED -> Batch.empty();
-            };
-        });
+        database.change(reader ->
+                MembersRepository.find(reader, name)
+                        .map(MaintenanceService::settled)
+                        .orElseGet(Batch::empty));
+    }
+
+    private static Batch settled(Member member) {
+        return switch (member.phase()) {
+            case EVACUATING -> MembersRepository.phase(member, MemberPhase.CREATED);
+            case RESTORING -> MembersRepository.phase(member, MemberPhase.EVACUATED);
+            case CREATED, PENDING, EVACUATED -> Batch.empty();
+        };
     }
 
     private void change(String name, MemberPhase next, Consumer<MemberPhase> check) {

@@ -168,6 +168,17 @@ class MembersServiceTest {
     }
 
     @Test
+    void settlesInterruptedWorkOnlyOfTheNamedMember() {
+        var maintenance = new MaintenanceService(cluster.database);
+        maintenance.beginEvacuation("m2");
+
+        maintenance.settle("none"); // the name of a server until it forms a cluster
+        assertThat(members.get("m2").status()).isEqualTo("Evacuating");
+        maintenance.settle("m2");
+        assertThat(members.get("m2").status()).isEqualTo("Online");
+    }
+
+    @Test
     void aNewerMemberIsBlockedAndNamesThoseThatItWaitsFor() {
         announce(Schema.version(), 1, 2, 3, 4);
         cluster.database.write(
