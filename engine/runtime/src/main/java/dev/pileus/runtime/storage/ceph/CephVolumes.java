@@ -28,6 +28,12 @@ final class CephVolumes extends MountedVolumes {
     private static final long SMALLEST = 8 << 20;
     private static final long SMALLEST_CLONE = 1 << 30;
 
+    /// The kernel maps no image with over 510 snapshots, nor its clones. A resize needs one more.
+    private static final int MOST_SNAPSHOTS = 500;
+
+    /// The kernel maps no image with over 16 ancestors. Reading a snapshot needs one more.
+    private static final int MOST_ANCESTORS = 12;
+
     private final CephKeys keys;
     private final RbdImages images;
     private final ImageNames names;
@@ -100,29 +106,30 @@ final class CephVolumes extends MountedVolumes {
     public void clone(VolumeName from, String snapshot, VolumeName to) {
         var origin = names.image(from);
         if (!snapshot.isEmpty()) {
-            derive(at(from, snapshot), to);
+            derive(from, ImageNames.snapshot(snapshot), to);
         } else if (from.kind() == VolumeName.Kind.IMAGE && !isMounted(from)) {
             if (!images.snapshots(origin).contains(ImageNames.READONLY)) {
                 takeSnapshot(from, ImageNames.READONLY);
             }
-            derive(origin + "@" + ImageNames.READONLY, to);
+            derive(from, ImageNames.READONLY, to);
         } else {
             var moment = "clone_" + names.image(to);
             images.removeSnapshot(origin, moment);
             takeSnapshot(from, moment);
             try {
-                derive(origin + "@" + moment, to);
+                derive(from, moment, to);
             } finally {
                 images.removeSnapshot(origin, moment);
             }
         }
     }
 
-    private void derive(String snapshot, VolumeName to) {
-        if (keys.clones()) {
-            images.clone(snapshot, names.image(to));
+    private void derive(VolumeName from, String snapshot, VolumeName to) {
+        var origin = names.image(from);
+        if (keys.clones() && images.countAncestors(origin) < MOST_ANCESTORS) {
+            images.clone(origin + "@" + snapshot, names.image(to));
         } else {
-            images.copy(snapshot, names.image(to));
+            images.copy(origin + "@" + snapshot, names.image(to));
         }
     }
 
@@ -208,6 +215,12 @@ final class CephVolumes extends MountedVolumes {
     }
 
     private void takeSnapshot(VolumeName volume, String snapshot) {
+        if (images.countSnapshots(names.image(volume)) >= MOST_SNAPSHOTS) {
+            throw new ApiException(
+                    400,
+                    "A volume on Ceph can have at most %d snapshots and copies together: delete some"
+                            .formatted(MOST_SNAPSHOTS));
+        }
         mounts.undoUnfinishedResize(names.image(volume), path(volume));
         mounts.flush(path(volume));
         images.snapshot(names.image(volume), snapshot);

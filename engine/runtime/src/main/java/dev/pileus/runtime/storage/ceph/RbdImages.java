@@ -74,6 +74,27 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
                 .toList();
     }
 
+    /// Counts an image's snapshots, including the deleted ones that its clones still need.
+    int countSnapshots(String image) {
+        return query(image, "snap", "ls", "--all").map(JsonNode::size).orElse(0);
+    }
+
+    /// Counts the images from which an image descends by cloning, including those in the trash.
+    int countAncestors(String image) {
+        int count = 0;
+        var info = client.query(RBD, "info", spec(image));
+        for (; info.has("parent"); count++) {
+            var parent = info.required("parent");
+            info =
+                    client.query(
+                            RBD,
+                            "info",
+                            "--pool=" + parent.required("pool").asString(),
+                            "--image-id=" + parent.required("id").asString());
+        }
+        return count;
+    }
+
     /// Returns the addresses of the clients that have an image open for writing. Ceph forgets one
     /// that has been silent for 30 s.
     List<String> watchers(String image) {

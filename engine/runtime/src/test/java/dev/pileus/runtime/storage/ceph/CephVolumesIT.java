@@ -86,6 +86,39 @@ class CephVolumesIT extends VolumeDriverContract {
     }
 
     @Test
+    void endsAChainOfClonesBeforeTheKernelsLimit() throws Exception {
+        driver().unmount(filled("c0", "one"));
+        for (int i = 1; i <= 13; i++) {
+            driver().clone(volume("c" + (i - 1)), VolumeDriver.CURRENT, volume("c" + i));
+            if (i == 6) {
+                driver().delete(volume("c5")); // stays an ancestor, in the trash
+            }
+        }
+
+        assertThat(ceph.run("rbd", "info", "volumes/container_c12")).contains("parent:");
+        assertThat(ceph.run("rbd", "info", "volumes/container_c13")).doesNotContain("parent:");
+        assertThat(read(volume("c13"))).isEqualTo("one");
+    }
+
+    @Test
+    void refusesMoreSnapshotsThanTheKernelMaps() throws Exception {
+        var volume = filled("a", "one");
+        driver().unmount(volume);
+        driver().clone(volume, VolumeDriver.CURRENT, volume("b")); // keeps a hidden snapshot
+        for (int i = 0; i < 498; i++) {
+            ceph.run("rbd", "snap", "create", "--no-progress", "volumes/container_a@snapshot_" + i);
+        }
+        driver().snapshot(volume, "last");
+
+        assertThatThrownBy(() -> driver().snapshot(volume, "more"))
+                .hasMessageContaining("at most 500");
+        assertThat(driver().snapshots(volume)).hasSize(499);
+        driver().delete(volume("b"));
+        driver().snapshot(volume, "more");
+        assertThat(driver().snapshots(volume)).hasSize(500);
+    }
+
+    @Test
     void growsForTheFilesThatReplaceItsOwn() throws Exception {
         driver().create(volume("a"), new VolumeSettings(32 * MIB, ""));
         var staged = filled(Purpose.RESTORED.of(7), "one");
