@@ -100,7 +100,8 @@ class TestScriptsTest {
         var reports = Files.createDirectories(folder.resolve("target/queue-reports"));
         Files.writeString(
                 reports.resolve("a.B.tsv"), "failed\ta.B\tx\t\nskipped\ta.B\ty\tno lxd\n");
-        Files.writeString(reports.resolve("a.B.txt"), "a.B.x <<< FAILURE!\nwrong sum\n");
+        var message = "a line of the plan\n".repeat(40) + "wrong sum\n";
+        Files.writeString(reports.resolve("a.B.txt"), "a.B.x <<< FAILURE!\n" + message);
 
         var ended = report("", PASSED);
 
