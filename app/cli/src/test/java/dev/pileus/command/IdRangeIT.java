@@ -29,8 +29,10 @@ class IdRangeIT {
             drill.a.incus("config", "set", "web", "security.idmap.isolated=true").output();
             drill.a.incus("restart", "web", "--force").output();
 
-            assertThat(drill.pileus(home, "plan", "move", "web", "--to=srv-b").out())
-                    .contains(WARNING);
+            // The others count srv-b as offline until its next heartbeat.
+            RenewalDrill.eventually(() ->
+                    assertThat(drill.pileus(home, "plan", "move", "web", "--to=srv-b").out())
+                            .contains(WARNING));
             carryOut(drill, "evacuate srv-a");
             assertThat(whereabouts(drill)).isEqualTo("RUNNING,srv-c");
 
