@@ -79,6 +79,9 @@ class TwoConsolesIT {
                     new Overtaking(
                             Pair.of("move app --to m4", "evacuate m4"), "m4 has been evacuated"),
                     new Overtaking(
+                            Pair.of("evacuate m4", "move app --to m4"), "app has been moved to m4"),
+                    new Overtaking(Pair.of("remove m4", "evacuate m3"), "app has been moved to m4"),
+                    new Overtaking(
                             Pair.of("evacuate m1", "evacuate m2"), "web-2 has been moved to m4"),
                     new Overtaking(
                             Pair.of("move web-1 --to m4", "move web-2 --to m4"),

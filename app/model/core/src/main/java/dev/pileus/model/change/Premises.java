@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a job that places instances relies on: which of its members are in maintenance, and where
-/// the replicas of its services are. A conflicting job that has begun and ended since the plan was
-/// computed leaves no record, and shows only as a change of these.
+/// What a job that places instances relies on: which of its members are in maintenance, where the
+/// replicas of its services are, and that nothing was moved to a member that it empties. A
+/// conflicting job that has begun and ended since the plan was computed leaves no record, and shows
+/// only as a change of these.
 ///
 /// @param basis the state from which the plan was computed
 record Premises(WorkClaim claim, ClusterImage basis) {
@@ -32,6 +33,7 @@ record Premises(WorkClaim claim, ClusterImage basis) {
         }
         return changedMember(server)
                 .or(() -> movedReplica(server))
+                .or(() -> arrival(server))
                 .map(change -> new Remark(Tone.DANGER, change, Phrase.of("work.overtaken")));
     }
 
@@ -71,20 +73,44 @@ record Premises(WorkClaim claim, ClusterImage basis) {
                 ApartRules.of(basis).replicas().entrySet().stream()
                         .filter(rule -> claim.services().contains(rule.getKey().title()))
                         .flatMap(rule -> rule.getValue().stream())
-                        .filter(this::isReachable)
+                        .filter(replica -> answers(replica.location()))
                         .toList();
-        return Reads.each(replicas, replica -> move(replica, server)).stream().findFirst();
+        return firstMoved(Reads.each(replicas, replica -> reread(replica, server)).stream());
     }
 
-    private boolean isReachable(Instance replica) {
-        return basis.member(replica.location()).filter(MemberImage::answers).isPresent();
-    }
-
-    private static Stream<Phrase> move(Instance replica, ServerApi server) {
+    private static Stream<Instance> reread(Instance replica, ServerApi server) {
         var key = InstanceKey.of(replica);
         return Reads.attempt(() -> server.instances().get(key.project(), key.name()).value())
-                .filter(now -> !now.location().equals(replica.location()))
-                .map(now -> Phrase.of("work.overtaken.moved", key.title(), now.location()))
                 .stream();
+    }
+
+    /// A new instance is no reason to refuse, since a busy cluster may get one at any time.
+    private Optional<Phrase> arrival(ServerApi server) {
+        var emptied = claim.members().stream().filter(this::answers).toList();
+        if (!claim.kind().emptiesMembers() || emptied.isEmpty()) {
+            return Optional.empty();
+        }
+        var listed = Reads.attempt(() -> server.instances().list()).orElse(List.of());
+        return firstMoved(listed.stream().filter(now -> emptied.contains(now.location())));
+    }
+
+    private boolean answers(String member) {
+        return basis.member(member).filter(MemberImage::answers).isPresent();
+    }
+
+    private Optional<Phrase> firstMoved(Stream<Instance> current) {
+        return current.filter(this::hasMoved)
+                .findFirst()
+                .map(now ->
+                        Phrase.of(
+                                "work.overtaken.moved",
+                                InstanceKey.of(now).title(),
+                                now.location()));
+    }
+
+    private boolean hasMoved(Instance now) {
+        return basis.instance(InstanceKey.of(now))
+                .filter(before -> !before.location().equals(now.location()))
+                .isPresent();
     }
 }

@@ -54,6 +54,11 @@ public record WorkClaim(
             return this == EVACUATION || this == RESTORE || this == MOVE || this == REMOVAL;
         }
 
+        /// Returns whether the job takes all instances off the members that it changes.
+        public boolean emptiesMembers() {
+            return this == EVACUATION || this == REMOVAL;
+        }
+
         boolean changesMembership() {
             return this == REMOVAL || this == JOIN || this == RENEWAL;
         }
