@@ -47,7 +47,16 @@ public record VolumeName(Kind kind, String name) {
         /// Returns the temporary name `.PURPOSE.ROW`. It holds the database row ID of the instance,
         /// volume or snapshot, so that it is still found after a rename.
         public String of(long row) {
-            return "." + name().toLowerCase(Locale.ROOT) + "." + row;
+            return prefix() + row;
+        }
+
+        /// Returns whether a name is a temporary one of this purpose.
+        public boolean marks(String name) {
+            return name.startsWith(prefix()) && TEMPORARY.matcher(name).matches();
+        }
+
+        private String prefix() {
+            return "." + name().toLowerCase(Locale.ROOT) + ".";
         }
     }
 

@@ -6,6 +6,7 @@ import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.MountedVolumes;
@@ -30,6 +31,9 @@ final class CephVolumes extends MountedVolumes {
 
     /// The kernel maps no image with over 510 snapshots, nor its clones. A resize needs one more.
     private static final int MOST_SNAPSHOTS = 500;
+
+    /// Leaves room for the temporary snapshots of exports, so that a full volume can be backed up.
+    private static final int MOST_WHILE_READ = 508;
 
     /// The kernel maps no image with over 16 ancestors. Reading a snapshot needs one more.
     private static final int MOST_ANCESTORS = 12;
@@ -215,7 +219,10 @@ final class CephVolumes extends MountedVolumes {
     }
 
     private void takeSnapshot(VolumeName volume, String snapshot) {
-        if (images.countSnapshots(names.image(volume)) >= MOST_SNAPSHOTS) {
+        boolean forReading =
+                ImageNames.snapshotName(snapshot).filter(Purpose.SNAPSHOT::marks).isPresent();
+        int most = forReading ? MOST_WHILE_READ : MOST_SNAPSHOTS;
+        if (images.countSnapshots(names.image(volume)) >= most) {
             throw new ApiException(
                     400,
                     "A volume on Ceph can have at most %d snapshots and copies together: delete some"

@@ -113,6 +113,10 @@ class CephVolumesIT extends VolumeDriverContract {
         assertThatThrownBy(() -> driver().snapshot(volume, "more"))
                 .hasMessageContaining("at most 500");
         assertThat(driver().snapshots(volume)).hasSize(499);
+        var exported = Purpose.SNAPSHOT.of(7);
+        driver().snapshot(volume, exported);
+        assertThat(driver().snapshots(volume)).contains(exported);
+        driver().deleteSnapshot(volume, exported);
         driver().delete(volume("b"));
         driver().snapshot(volume, "more");
         assertThat(driver().snapshots(volume)).hasSize(500);
