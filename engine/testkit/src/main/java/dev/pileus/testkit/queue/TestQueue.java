@@ -96,7 +96,9 @@ final class TestQueue implements AutoCloseable {
         }
         var worker = result.get().worker();
         running.remove(worker);
-        if (worker.isAlive()) {
+        if (worker.isAlive() && worker.isWorn()) {
+            threads.execute(worker::close);
+        } else if (worker.isAlive()) {
             idleWorkers.add(worker);
         }
         output.finished(result.get());

@@ -27,6 +27,11 @@ import java.util.stream.Collectors;
 final class Worker implements AutoCloseable {
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
 
+    /// The heap grows with each class that opens windows. Collecting 2 GB on a busy computer pauses
+    /// a test for longer than its time limits allow.
+    private static final Duration SERVICE_LIFE = Duration.ofMinutes(8);
+
+    private final Deadline retirement = Deadline.in(SERVICE_LIFE);
     private final JvmKind kind;
     private final Path reports;
     private final Process process;
@@ -79,6 +84,11 @@ final class Worker implements AutoCloseable {
 
     boolean isAlive() {
         return process.isAlive();
+    }
+
+    /// Returns whether the JVM is too old for another job.
+    boolean isWorn() {
+        return retirement.passed();
     }
 
     /// Runs a job, and writes its output to `CLASS.log`. If the JVM ends, or the job outlasts its
