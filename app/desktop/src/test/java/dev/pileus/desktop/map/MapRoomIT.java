@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.pileus.base.Deadline;
 import dev.pileus.desktop.CutTexts;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
@@ -242,18 +243,25 @@ class MapRoomIT {
         Desktop.act(() ->
                 console.scene()
                         .addEventFilter(
-                                MouseEvent.MOUSE_CLICKED,
-                                _ ->
-                                        FxThread.later(() ->
-                                                covered.complete(
-                                                        console.scene().lookup("#inspector")
-                                                                != null))));
+                                MouseEvent.MOUSE_RELEASED, _ -> reportEarlyInspector(covered)));
         var table = bounds(".entity-table");
 
         console.robot().clickOn(new Point2D(table.getMaxX() - 60, table.getMinY() + 60));
 
         console.awaitSaid("Safe to reboot?");
         assertThat(covered).isCompletedWithValue(false);
+    }
+
+    /// Looks after the tasks that the release of the button queues. A stalled thread may get there
+    /// only when a double click is over.
+    private void reportEarlyInspector(CompletableFuture<Boolean> covered) {
+        var secondClick = Deadline.in(Duration.ofMillis(450));
+        Runnable look =
+                () ->
+                        covered.complete(
+                                console.scene().lookup("#inspector") != null
+                                        && !secondClick.passed());
+        FxThread.later(() -> FxThread.later(look));
     }
 
     @Test
