@@ -127,6 +127,7 @@ class HealingIT {
     @Test
     void fencesAMemberThatIsOnlyCutOff(@TempDir Path folder) throws IOException {
         launchWriter("c2", "m1", "fs", folder);
+        var client = processes("ceph-fuse", "m1", "storage-pools/fs").findFirst().orElseThrow();
 
         cluster.cutOff("m1");
         var written = durableLines("m1", "c2");
@@ -138,9 +139,8 @@ class HealingIT {
         assertThat(incus("exec", "c2", "--", "cat", "/data/1")).isEqualTo(shared);
         assertThat(lines(home, "c2", "log")).containsAll(written);
 
-        // a blocklisted ceph-fuse may never answer again
-        var client = processes("ceph-fuse", "m1", "storage-pools/fs").findFirst().orElseThrow();
-        Command.of("kill", "-STOP", Long.toString(client.pid())).output();
+        // A blocklisted ceph-fuse may never answer again, unless m1 has already replaced it.
+        Command.of("kill", "-STOP", Long.toString(client.pid())).run();
         try {
             cluster.reconnect("m1");
             restoreAndCheck("c2", "m1", home, folder);
